@@ -1,6 +1,6 @@
-//! The lesson beside the scene in the Lab: its steps, the search and the quiz.
+//! The Lab's lesson panel: the lesson's steps, the counterexample search and the quiz.
 //!
-//! The steps are those of the guided form. Must not know what any lesson is about.
+//! The steps are the same as in the guided form. Must not depend on the content of any lesson.
 
 mod trial;
 mod worlds;
@@ -16,7 +16,7 @@ use crate::session::lab::log_panel;
 use crate::session::lesson::guided;
 use crate::session::page::Page;
 
-/// The panel.
+/// Builds the Lab's lesson panel, which describes the log instead while one is open.
 pub fn lesson(page: Page) -> El {
     let scene = page.slow_part(|model| (model.scene().id, model.log_format().map(|_| model.subject())));
     let label = move || {
@@ -54,13 +54,14 @@ fn of_scene(page: Page, scene: &'static Scene) -> Vec<El> {
     vec![search, steps, worlds, later_search, trial, quiz, neighbours]
 }
 
-/// A search of every order names its claim, and so stands below the question. So does the sandbox's, after its program.
+/// Returns whether the search controls go above the question. An exhaustive search names its claim and so
+/// goes below, and the sandbox's search follows its program.
 fn is_search_first(page: Page) -> bool {
     page.read(|model| every_order::of(model.scene()).is_none() && model.program().is_none())
 }
 
-/// The lesson's steps. A link shows a place in a run that somebody else has chosen, of which the first question knows
-/// nothing: it is asked when one wants to begin.
+/// Builds the lesson's steps. After a shared link is opened, the first question waits until the user chooses
+/// to begin, because it is unrelated to the shared position in the run.
 fn steps(page: Page) -> El {
     let is_begun = RwSignal::new(false);
     let is_at_start = page.part(|model| {
@@ -93,7 +94,7 @@ fn steps(page: Page) -> El {
         .shows_if(move || !is_shared.get() && !has_left.get(), move || vec![guided::beside_scene(page)])
 }
 
-/// What stands in place of a step whose run is no longer shown.
+/// Builds the notice that replaces a lesson step when its run is no longer on screen.
 fn left(page: Page) -> El {
     let back = move || page.send(Msg::Guide(LessonMsg::Step(page.read(|model| model.guide().step))));
     el("div")
@@ -103,7 +104,7 @@ fn left(page: Page) -> El {
         .child(el("div").class("row").child(button("", back).text(say!("lab.back-to-lesson"))))
 }
 
-/// The lessons before and after: in the order of the course.
+/// Builds the buttons for the previous and next lesson in the course.
 fn neighbours(page: Page) -> El {
     let (course, id) = page.read(|model| (model.course(), model.lesson_id()));
     let all: Vec<(&'static str, &str)> =

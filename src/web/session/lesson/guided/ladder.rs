@@ -1,6 +1,7 @@
-//! The page `#challenges`: each challenge with its rule, the lessons that prepare for it, and the best score beside par.
+//! The `#challenges` page, which lists each challenge with its rule, its prerequisite lessons, and the
+//! learner's best score beside par.
 //!
-//! Rules and pars come from the lessons' files, which are read and not run.
+//! Rules and pars come from the lesson files, which are parsed but not run.
 
 use lightcone_app::hand_in::Best;
 use lightcone_app::{Model, titles};
@@ -22,10 +23,10 @@ use crate::shell::library;
 /// The size of a challenge's picture, in pixels.
 const PICTURE: (f64, f64) = (128.0, 92.0);
 
-/// A lesson with its challenges, or why its text did not come.
+/// A lesson with its challenges, or with the error that occurred while loading it.
 type Fetched = (&'static Topic, Result<Vec<OutlinedChallenge>, String>);
 
-/// The page.
+/// Builds the page that lists all challenges.
 pub fn ladder(page: Page) -> El {
     let title = el("h1").attr("tabindex", "-1").text(say!("ladder.title"));
     let fetched = RwSignal::new(Vec::<Fetched>::new());
@@ -120,7 +121,7 @@ fn rung(page: Page, number: usize, topic: &Topic, task: &OutlinedChallenge) -> O
     )
 }
 
-/// The figures of the best score, each beside par.
+/// Builds a table that compares each metric of the learner's best score with par.
 fn scores(workload: &Workload, best: Option<Score>, par: Option<Score>) -> El {
     let head = |says: &str| el("th").attr("scope", "col").text(says);
     let row = |name: &str, figure: fn(Score) -> Option<u32>, shown: fn(Score) -> String| {

@@ -1,4 +1,4 @@
-//! A question's answers as the cells of a table, on screen and on paper.
+//! Lays out a question's answer choices as a table, on screen and in print.
 
 use lightcone_app::Phase;
 use lightcone_app::screen::StepView;
@@ -8,7 +8,7 @@ use crate::kit::el::{El, el};
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// The headings around these cells, which come row by row.
+/// Builds a table from the headings of `matrix` and from `cells`, which are in row-major order.
 pub fn table(matrix: &AnswerMatrix, mut cells: impl Iterator<Item = El>) -> El {
     let heading = |scope, text: &str| el("th").attr("scope", scope).text(text);
     let head = el("tr").child(el("td")).children(matrix.columns.iter().map(|text| heading("col", text)));
@@ -19,12 +19,13 @@ pub fn table(matrix: &AnswerMatrix, mut cells: impl Iterator<Item = El>) -> El {
     el("table").class("answer-matrix").child(el("thead").child(head)).child(el("tbody").children(rows))
 }
 
-/// The headings of the present step's answers, if it has any.
+/// Returns the row and column headings for the current step's answers, if they form a table.
 pub fn of_step(page: Page) -> Option<AnswerMatrix> {
     page.read(|model| model.guide().staging()?.matrix.clone())
 }
 
-/// The table with the right cell marked, once the run has shown it. A lecture marks it in its list of answers.
+/// Builds the answer table with the correct cell marked, once the run has revealed it. Returns `None` in
+/// lecture mode, which marks its own list of answers.
 pub fn result(page: Page, step: &StepView) -> Option<El> {
     let matrix = of_step(page).filter(|_| step.phase == Phase::Answered && !page.is_lecture())?;
     let choices = page.read(|model| Some(model.guide().present()?.choices.clone()))?;

@@ -1,4 +1,5 @@
-//! The foot of a step's text: the drawer of assumptions, Back, a bar for each step, and Next.
+//! The footer of a lesson step: the button for the assumptions drawer, Back, a progress segment for each
+//! step, and Next.
 
 use lightcone_app::beats::{self, BeatMsg};
 use lightcone_app::next::Thing;
@@ -17,10 +18,11 @@ use crate::shell;
 
 const FALLACIES: usize = 8;
 
-/// So many bars are wide enough for a finger between Back and Next on a phone.
+/// The maximum number of step segments that fit between Back and Next on a phone while staying wide enough to
+/// tap.
 const MAX_BETWEEN: usize = 7;
 
-/// The foot.
+/// Builds the navigation footer of a lesson step.
 pub fn onward(page: Page, step: &StepView) -> El {
     let to = page.read(screen::next);
     let on_path = if matches!(to, Next::Step(..)) { None } else { super::path::after_lesson(page) };
@@ -64,19 +66,19 @@ pub fn onward(page: Page, step: &StepView) -> El {
         .child(ways)
 }
 
-/// "Next →", of which the arrow is not read aloud.
+/// Builds the label "Next →", with the arrow hidden from screen readers.
 pub fn next_label() -> El {
     el("span").text(say!("lesson.next")).child(el("span").attr("aria-hidden", "true").text(" →"))
 }
 
-/// Shows the present step as it first asked.
+/// Resets the current lesson step to its unanswered state.
 pub fn start_again(page: Page) {
     go(page, LessonMsg::Step(page.read(|model| model.guide().step)));
 }
 
 fn go(page: Page, to: LessonMsg) {
     page.send(Msg::Guide(to));
-    // A user of keys or of a screen reader goes on reading at the new question.
+    // Keyboard and screen reader users continue at the new question.
     dom::when_settled(super::step::focus_heading);
 }
 
@@ -87,13 +89,13 @@ fn back(page: Page, step: usize) -> El {
         .child(back_label())
 }
 
-/// "← Back", of which the arrow is not read aloud.
+/// Builds the label "← Back", with the arrow hidden from screen readers.
 pub fn back_label() -> El {
     el("span").child(el("span").attr("aria-hidden", "true").text("← ")).text(say!("lesson.back"))
 }
 
-/// Next leads on, but never past a result that is still to be shown. After a wrong answer it records the right one, also
-/// while the run plays.
+/// Builds the Next button, which never skips a result that has yet to be shown. After a wrong answer it
+/// records the correct one, even while the run is playing.
 fn next(page: Page, step: &StepView, to: Next, on_path: Option<shell::next::Next>) -> El {
     let press = move || {
         let (to, on_path) = (to.clone(), on_path.clone());
@@ -106,7 +108,8 @@ fn next(page: Page, step: &StepView, to: Next, on_path: Option<shell::next::Next
             dom::when_settled(super::step::focus_heading);
         } else if page.read(|model| model.guide().is_refuted()) {
             page.send(Msg::Guide(LessonMsg::Correct));
-            // Storage follows the present step, and a host page is told only once that has settled.
+            // Wait before leaving: only the current step is saved, and a host page is notified only after
+            // that has settled.
             dom::when_settled(move || dom::when_settled(lead_on));
         } else {
             lead_on();
@@ -114,7 +117,7 @@ fn next(page: Page, step: &StepView, to: Next, on_path: Option<shell::next::Next
     };
     let class = match step.next {
         None => "skips",
-        // A goal that was solved before may be missed by the run on screen.
+        // The run on screen may miss a goal that the learner solved earlier.
         Some(_) if step.phase != Phase::Answered => "next",
         Some(_) if step.exercise.is_some() && !super::path::is_on_path(page) => "next",
         Some(_) => "primary next",
@@ -124,7 +127,7 @@ fn next(page: Page, step: &StepView, to: Next, on_path: Option<shell::next::Next
 
 fn follow_path(page: Page, next: &shell::next::Next) {
     match next.thing {
-        // The view stays, so the focus has to be moved.
+        // The view is not rebuilt, so the focus must be moved explicitly.
         Thing::Lesson(id) => lead_on(page, &Next::Lesson(id, "")),
         _ => next.go(page.host),
     }
@@ -142,7 +145,7 @@ fn lead_on(page: Page, to: &Next) {
     }
 }
 
-/// A bar for each step, which leads to it. Together they are one tab stop.
+/// Builds the progress bar, with one button per lesson step. The whole bar is a single tab stop.
 fn steps(page: Page, view: &StepView) -> El {
     let place = |step: usize| say!("lesson.step", n = step + 1, all = view.steps);
     let mark = |(step, (heading, is_done)): (usize, (String, &bool))| {
@@ -162,7 +165,7 @@ fn steps(page: Page, view: &StepView) -> El {
 }
 
 fn move_focus(event: &KeyboardEvent) {
-    // Alt and an arrow is the browser's Back or Forward.
+    // Alt with an arrow key is the browser's Back or Forward shortcut.
     let Some(at) = document().active_element().filter(|_| !event.alt_key() && !event.meta_key()) else {
         return;
     };

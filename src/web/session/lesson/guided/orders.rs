@@ -13,9 +13,10 @@ use crate::session::lab::matrix::search::{Search, State};
 use crate::session::page::Page;
 use crate::session::pictures::diagram::narration;
 
-/// The search that the step or the scene offers; nothing where none is offered.
+/// Builds the controls for the counterexample search. They are empty unless the step or scene offers a
+/// search.
 pub fn search(page: Page) -> El {
-    // Other settings are another search, so all of it is made anew.
+    // Different settings mean a different search, so the controls are rebuilt.
     let offer = page.slow_part(screen::search_offer);
     let is_narrated = page.part(|model| !screen::sentences(model).is_empty());
     let is_stale = Memo::new(move || page.is_program_stale.get());
@@ -58,7 +59,7 @@ fn offered(page: Page, offer: SearchOffer) -> Vec<El> {
         })
     });
     let press = move || match search.state.get_untracked() {
-        // A lesson on a search of every order first states its result.
+        // A lesson about exhaustive search states the result before showing the run.
         State::Idle | State::Failed(_) if is_exhaustive => search.start(&offer.link, || {}),
         State::Idle | State::Failed(_) => search.start(&offer.link, show.clone()),
         State::Running => search.reset(),
@@ -73,7 +74,7 @@ fn offered(page: Page, offer: SearchOffer) -> Vec<El> {
         _ if search.can_go_on() => say!("orders.longer"),
         _ => say!("orders.show"),
     };
-    // One button for all states keeps the focus.
+    // All states share one button, so that it keeps the focus.
     let button = button("", press)
         .class_by("primary", move || is_idle() && page.is_guided.get())
         .has_by("hidden", move || {
@@ -87,7 +88,7 @@ fn offered(page: Page, offer: SearchOffer) -> Vec<El> {
     claim.into_iter().chain([says, row]).collect()
 }
 
-/// A bar and the count of states.
+/// Builds the search's progress bar and its count of visited states.
 pub(super) fn progress(search: Search) -> Vec<El> {
     let bar = el("progress")
         .attr("aria-label", say!("orders.states"))
@@ -96,7 +97,8 @@ pub(super) fn progress(search: Search) -> Vec<El> {
     vec![el("span").class("orders-progress").child(el("small").text_by(move || search.so_far())).child(bar)]
 }
 
-/// The result in words; empty while there is none. `are_bounds_known` if they stand above it already.
+/// Describes the search's result, or returns an empty string if there is none yet. `are_bounds_known` omits
+/// the bounds, for when they are already on screen.
 pub(super) fn result(search: Search, are_bounds_known: bool) -> String {
     let (bounds, searched) = match search.state.get() {
         State::Idle | State::Running => return String::new(),

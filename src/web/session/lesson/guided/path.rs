@@ -1,4 +1,5 @@
-//! The learner's place on the path: what the next visit goes on with, how far they are, and the cast of a resumed step.
+//! The learner's position on the learning path: where the next visit resumes, their progress, and a reminder
+//! of the nodes' roles in a resumed step.
 
 use lightcone_app::Model;
 use lightcone_app::next::Thing;
@@ -14,7 +15,8 @@ use crate::kit::words::say;
 use crate::session::page::Page;
 use crate::shell::next::{self, Next};
 
-/// Notes what the session shows, for a reload and for the next visit.
+/// Installs an effect that saves what the session is showing, so that a reload or the next visit can resume
+/// there.
 pub fn watch(page: Page) {
     let lesson = page.part(|model| {
         let is_lesson = Subject::of(model).has_steps() && model.has_lesson() && !model.guide().is_cluster();
@@ -29,18 +31,20 @@ pub fn watch(page: Page) {
     });
 }
 
-/// Whether the present lesson is on the built-in path, whose button must not lead off it.
+/// Returns whether the current lesson is on the built-in learning path. If so, its primary button must not
+/// lead off the path.
 pub fn is_on_path(page: Page) -> bool {
     page.read(|model| syllabus::find(model.lesson_id()).is_some_and(syllabus::Topic::is_on_path))
 }
 
-/// What follows the present lesson, if it is on the path.
+/// Returns the item after the current lesson, if the lesson is on the learning path and the page is not
+/// embedded.
 pub fn after_lesson(page: Page) -> Option<Next> {
     let lesson = Thing::Lesson(page.read(Model::lesson_id));
     (!page.is_embedded && next::is_on_path(page.host, lesson)).then(|| next::after(page.host, Some(lesson)))
 }
 
-/// The head of the map: the next thing, and *Continue*.
+/// Builds the course map's banner with the next item of the learning path and the *Continue* button.
 pub fn heading(page: Page) -> Option<El> {
     let next = Some(next::after(page.host, None)).filter(|next| next.thing != Thing::Map)?;
     let says = el("p").child(el("b").text(&say!("lesson.next-is", what = next.title)));
@@ -48,13 +52,14 @@ pub fn heading(page: Page) -> Option<El> {
     Some(el("div").class("up-next").child(says).child(next.continue_button(page.host)))
 }
 
-/// How much of the module is done, as a sentence and a bar; nothing before the first thing.
+/// Builds a sentence and a bar that show how much of the module is complete. Returns nothing if no item is
+/// complete yet.
 pub fn how_far(page: Page) -> Vec<El> {
     let (n, all) = next::how_far(page.host);
     if n == 0 { Vec::new() } else { vec![el("span").text(&say!("next.how-far", n, all)), share_bar(n, all)] }
 }
 
-/// Who is who, in the step at which *Continue* has resumed a lesson.
+/// Builds a reminder of the nodes' roles, if *Continue* has resumed the lesson at the current step.
 pub fn cast(page: Page) -> Option<El> {
     let is_resumed = |model: &Model| next::has_resumed(model.lesson_id(), model.guide().step);
     let names = page.read(|model| is_resumed(model).then(|| screen::cast(model)))?;

@@ -1,4 +1,4 @@
-//! The learner's points, a link to each task that has given none, and the way to hand in.
+//! Shows the learner's points, a link to each task that has not earned its point, and the hand-in button.
 
 use lightcone_app::hand_in::points::{Missing, Tasks};
 use lightcone_app::hand_in::{HandIn, Outcome, Task, problems};
@@ -15,21 +15,22 @@ use crate::session::lesson::ways;
 use crate::session::page::Page;
 use crate::session::teach::hand_in::{self, tasks};
 
-/// The missing tasks are folded if they and the step's links onward are more, so that a lesson's last step has few controls.
+/// The maximum number of missing tasks plus other links for which the task list starts expanded. This keeps a
+/// lesson's last step uncluttered.
 const MAX_UNFOLDED: usize = 4;
 
-/// The points of one or more lessons.
+/// The points earned and available in one or more lessons.
 #[derive(Clone, Default, PartialEq)]
 struct Points {
     earned: usize,
     of: usize,
-    /// How many lessons count in an earlier edition.
+    /// The number of lessons that are scored against an earlier edition.
     earlier: usize,
-    /// How many new lessons do not count yet.
+    /// The number of newly added lessons that do not count towards the score yet.
     added: usize,
-    /// The id and title of each lesson that lacks points, and its tasks without one.
+    /// For each lesson with missing points: its id, its title, and the tasks that have not earned a point.
     missing: Vec<(&'static str, &'static str, Vec<Missing>)>,
-    /// The points of built-in lessons that are not begun, whose tasks are not listed.
+    /// The points available in built-in lessons that have not been started. Their tasks are not listed.
     not_begun: usize,
 }
 
@@ -49,13 +50,15 @@ impl Points {
     }
 }
 
-/// Whether somebody collects the learner's work: the course is a teacher's or in a platform, or the learner has given a name.
+/// Returns whether a teacher collects the learner's work. This is assumed for a custom course, in a SCORM
+/// package, or once the learner has entered a name.
 pub fn has_teacher(page: Page) -> bool {
     let is_built_in = page.read(|model| model.course() == Course::default());
     !is_built_in || scorm::is_package() || !hand_in::identity::get().0.is_empty()
 }
 
-/// The points of the course, for a learner with a teacher. The built-in course shows them once a step is done.
+/// Builds the course's points panel, if the learner has a teacher. The built-in course shows it only after a
+/// step has been completed.
 pub fn of_course(page: Page) -> El {
     let is_wanted = page.read(|model| {
         let progress = &model.guide().progress;
@@ -64,13 +67,13 @@ pub fn of_course(page: Page) -> El {
     if is_wanted && has_teacher(page) { counted(page, true) } else { el("div") }
 }
 
-/// The same in the dialog, which has its own button.
+/// Builds the course's points panel for the hand-in dialog, without the hand-in button.
 pub fn in_hand_in(page: Page) -> El {
     counted(page, false)
 }
 
-/// The points of a lesson in its last step, or of a listed course in its last lesson. A learner without a teacher sees
-/// how far they are instead.
+/// Returns a view of the lesson's points in its last step, or of a custom course's points in its last lesson.
+/// A learner without a teacher sees their progress instead.
 pub fn at_end(page: Page) -> impl Fn() -> Vec<El> {
     let points = page.part(move |model| {
         let (guide, id) = (model.guide(), model.lesson_id());
@@ -81,7 +84,7 @@ pub fn at_end(page: Page) -> impl Fn() -> Vec<El> {
         if is_asking || is_uncounted || page.is_embedded || !guide.is_shown {
             return None;
         }
-        // This runs for every frame, so it only notes what the points depend on.
+        // This runs on every frame, so it only collects the inputs that the points depend on.
         let course = model.course();
         let is_last = course.is_listed && course.topics().last().is_some_and(|last| last.id == id);
         Some((id, is_last, guide.progress.store(id), guide.progress.evidence(id, guide.step_id()).to_owned()))
@@ -92,7 +95,7 @@ pub fn at_end(page: Page) -> impl Fn() -> Vec<El> {
         Some((_, true, ..)) => vec![untrack(|| counted(page, true))],
         Some((id, ..)) if !has_teacher(page) && syllabus::find(id).is_some() => {
             let is_stored = RwSignal::new(false);
-            // The step is stored as done by another effect.
+            // Wait for another effect to save the step as completed.
             dom::when_settled(move || _ = is_stored.try_set(true));
             let says = move || if is_stored.get() { super::path::how_far(page) } else { Vec::new() };
             vec![el("p").class("how-far").shows(says)]
@@ -114,7 +117,7 @@ fn frame() -> El {
     el("div").class("points")
 }
 
-/// A panel that is filled once the course's lessons are read.
+/// Builds a panel that shows the course's points once its lessons have loaded.
 fn counted(page: Page, has_button: bool) -> El {
     let points = RwSignal::new(None);
     spawn_local(async move {
@@ -144,7 +147,7 @@ async fn count(page: Page, course: Course) -> Result<Points, String> {
     Ok(points)
 }
 
-/// A bar that is filled to `n` of `all`.
+/// Builds a progress bar that is filled to the fraction `n / all`.
 pub fn share_bar(n: usize, all: usize) -> El {
     let (bar, filled) = (el("span").class("share-bar"), el("i").class("is-right"));
     dom::set_style(bar.raw(), "--of", &all.max(1).to_string());
@@ -173,7 +176,7 @@ fn fill(page: Page, panel: El, points: &Points, has_button: bool, is_lesson: boo
     }
     let mut list = el("ul");
     for (lesson, title, missing) in &points.missing {
-        // Only retired tasks are missing. The present edition counts once it is opened.
+        // Only retired tasks are missing. The current edition is scored once the learner opens it.
         let open = missing.is_empty().then(|| {
             el("li").child(el("a").attr("href", &["#", lesson].concat()).text(say!("points.open-changed")))
         });
@@ -202,11 +205,11 @@ fn link(page: Page, lesson: &'static str, task: &Missing) -> El {
         el("a").attr("href", &Route::step(lesson, &task.id, Form::Guided).to_fragment()).text(&task.heading);
     let (id, is_wrong) = (task.id.clone(), task.outcome == Some(Outcome::Failed));
     let click = move |_: web_sys::Event| {
-        // The address may be the present one, and then nothing follows it.
+        // The link may point to the current address, in which case no navigation closes the dialog.
         if page.read(|model| model.dialog.is_some()) {
             page.send(Msg::Close);
         }
-        // A visit would show the wrong answer again.
+        // Reset the step, because merely visiting it would show the wrong answer again.
         let place = page.read(|model| model.guide().lesson(lesson).and(model.guide().ids().place(&id)));
         if let Some(place) = place.filter(|_| is_wrong) {
             page.send(Msg::Guide(LessonMsg::Step(place)));

@@ -1,4 +1,5 @@
-//! The stage of a step that is a problem, and before a personal one the form that asks who the learner is.
+//! The stage of a lesson step that poses a practice problem. A personalised problem first asks for the
+//! learner's identity.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -20,12 +21,12 @@ use crate::screens::practice::problem::{self, Embedded, OnChecked};
 use crate::session::page::Page;
 use crate::session::teach::hand_in::identity;
 
-/// The stage. It is hidden while the step shows a run or a figure.
+/// Builds the stage for a practice problem. It is hidden while the step shows a run or a figure.
 pub fn stage(page: Page) -> El {
     let is_shown = page.part(problem_step::hides_run);
     let step =
         page.part(|model| Some((model.lesson_id(), model.guide().step, problem_step::spec(model)?.clone())));
-    // The name is taken when its form is sent or the dialog closes, and not with each key.
+    // Read the name when its form is submitted or the dialog closes, not on every keystroke.
     let (sent, has_dialog) = (RwSignal::new(()), page.part(|model| model.dialog.is_some()));
     let learner = Memo::new(move || {
         sent.track();
@@ -54,7 +55,7 @@ pub fn stage(page: Page) -> El {
     })
 }
 
-/// In the Lab, whose stage shows the scene: the way to the problem or the puzzle.
+/// Builds the button that leads from the Lab, whose stage shows the scene, to the step's problem or puzzle.
 pub fn way_back(page: Page) -> El {
     let name = page.part(|model| match model.guide().kind() {
         StepKind::Problem => Some(say!("problem-step.open")),
@@ -73,7 +74,8 @@ fn who(sent: RwSignal<()>) -> El {
         .child(identity::form(say!("problem-step.begin"), move || sent.set(())))
 }
 
-/// To whom a personal problem is dealt, and the way back to the name under which the step was solved before.
+/// Shows for whom a personalised problem was generated, with a button that restores any other name under
+/// which the step was solved.
 fn whose(page: Page, posed: &Posed, sent: RwSignal<()>) -> Option<El> {
     let says = el("span").text(&say!("problem-step.dealt-to", name = posed.dealt_to.as_ref()?.says()));
     let earlier = page.read(|model| {
@@ -89,13 +91,14 @@ fn whose(page: Page, posed: &Posed, sent: RwSignal<()>) -> Option<El> {
 }
 
 fn board(page: Page, posed: Posed, sent: RwSignal<()>) -> Vec<El> {
-    // The marking takes the caption's place, and an author cannot name what a generated problem asks.
+    // Restate the task, because the grading feedback replaces the caption and an author cannot know what a
+    // generated problem asks.
     let is_drawn = page.read(|model| {
         matches!(problem_step::spec(model), Some(ProblemSpec { origin: Origin::Drawn { .. }, .. }))
     });
     let is_restated = !is_drawn && posed.problem.kind() == Kind::Relation;
     let task = is_restated.then(|| el("b").text(&posed.problem.instruction()).text(" "));
-    // These involve neither clocks nor delivery, which the rule is about.
+    // The rule is about clocks and delivery, and these tasks involve neither.
     let has_rule = !matches!(
         posed.problem.task,
         Task::Construct(Property::Concurrent | Property::Relay | Property::OneChain)
@@ -106,12 +109,12 @@ fn board(page: Page, posed: Posed, sent: RwSignal<()>) -> Vec<El> {
     let was_solved = is_answered.get_untracked() && posed.answer.is_some();
     let is_dealt = posed.dealt_to.is_some();
     let (is_own, has_erred) = (Rc::new(Cell::new(was_solved)), RwSignal::new(false));
-    // A step that was ended in a lecture or under another name is open again.
+    // Reopen a step that was completed in a lecture or under another name.
     let has_answer = StoredValue::new(posed.answer.is_some());
     let mut is_first = true;
     follow(move || {
         let is_checked = std::mem::take(&mut is_first) || is_dealt;
-        // The next step may have come already.
+        // The next step may already be showing.
         let is_here = || page.read(|model| (model.lesson_id(), model.guide().step) == (lesson, step));
         if is_answered.get() && is_checked && !has_answer.get_value() && is_here() {
             untrack(|| page.send(Msg::Guide(LessonMsg::Step(step))));

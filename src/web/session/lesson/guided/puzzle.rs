@@ -1,4 +1,5 @@
-//! A step that is a puzzle: its game in place of text and stage, the warning before a hint, and the way on.
+//! The view of a puzzle step: the game, which replaces the text and the stage, the warning before a hint, and
+//! the navigation.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -19,7 +20,7 @@ use crate::kit::{dom, interpreter, storage};
 use crate::screens::puzzle::{self, Hooks, Table, game};
 use crate::session::page::Page;
 
-/// The present step. It is made anew for each puzzle, and on entering or leaving a lecture.
+/// Builds the current puzzle step. It is rebuilt for each puzzle, and on entering or leaving lecture mode.
 pub fn step(page: Page) -> El {
     let own = page.part(|model| Some((address(model), Arc::clone(puzzle_step::spec(model)?))));
     let is_lecture = crate::kit::memo::Memo::new(move || page.is_lecture());
@@ -37,14 +38,14 @@ fn evidence(model: &Model) -> &str {
     model.guide().progress.evidence(model.lesson_id(), model.guide().step_id())
 }
 
-/// The game, once its programs can run.
+/// Shows the game once the interpreter has admitted its programs, and a loading or error message until then.
 fn loaded(page: Page, spec: Arc<PuzzleSpec>) -> El {
     let (admitted, wanted) = (RwSignal::new(None), Arc::clone(&spec));
     let admit = move || {
         let spec = Arc::clone(&wanted);
         spawn_local(async move {
             let result = puzzle::admit(&spec).await;
-            // The heading is made anew.
+            // The heading is rebuilt, so its focus must be restored.
             if admitted.try_set(Some(result)).is_none() && is_heading_focused() {
                 dom::when_settled(step::focus_heading);
             }
@@ -92,7 +93,7 @@ fn head(page: Page, table: Option<Table>) -> El {
 
 fn play(page: Page, spec: &Arc<PuzzleSpec>) -> El {
     let (own, text) = page.read(|model| (address(model), model.guide().present().map(|it| it.text.clone())));
-    // A lecture starts afresh, and leaves the learner's game alone.
+    // A lecture starts a new game, and leaves the learner's saved game untouched.
     let setting = (!page.is_lecture()).then(|| format!("unfinished-{own}"));
     let mut game = match page.read(|model| puzzle_step::earlier_wins(model, setting.is_none())) {
         Ok(wins) => Game::of_step(spec, &wins, dom::matches(dom::CALM)),
@@ -136,7 +137,7 @@ fn play(page: Page, spec: &Arc<PuzzleSpec>) -> El {
         .child(foot(page))
 }
 
-/// A round that waits for the one at this place.
+/// Builds the notice that this round is locked until the round at step index `place` has been won.
 fn locked(page: Page, place: usize) -> El {
     let go = move || {
         page.send(Msg::Guide(LessonMsg::Visit(place)));
@@ -147,9 +148,10 @@ fn locked(page: Page, place: usize) -> El {
     el("div").class("game").children([el("div").class("puzzle-locked").children(side), foot(page)])
 }
 
-/// A win ends the step, and a step that a lecture has ended shows a win.
+/// Keeps the game and the step in sync: a win completes the step, and a step completed in a lecture shows the
+/// solved game.
 fn follow_phase(page: Page, table: Table, own: String, is_cure: bool) {
-    // `None` once the next step has come.
+    // `None` once another step is showing.
     let is_answered =
         page.part(move |model| (address(model) == own).then(|| model.guide().phase == Phase::Answered));
     let won = table.part(Game::evidence);
@@ -158,7 +160,7 @@ fn follow_phase(page: Page, table: Table, own: String, is_cure: bool) {
         let (Some(is_answered), won) = (is_answered.get(), won.get()) else { return };
         let is_ended = !std::mem::replace(&mut was_answered, is_answered) && is_answered;
         untrack(|| {
-            // The learner's last cure that holds is handed in, and no solution replaces it.
+            // The learner's last valid fix is what gets handed in, so the model solution must not replace it.
             let is_own_cure = is_cure && !page.is_lecture() && page.read(Model::why_uncounted).is_none();
             match won {
                 Some(won) if !is_answered || is_own_cure && page.read(|model| evidence(model) != won) => {
@@ -171,7 +173,7 @@ fn follow_phase(page: Page, table: Table, own: String, is_cure: bool) {
     });
 }
 
-/// A hint on a round without a point is free.
+/// Shows a hint. Its use is recorded only in rounds that are worth a point.
 fn give_hint(page: Page, table: Table) {
     if table.read(Game::is_hint_counted) {
         page.change(puzzle_step::note_hint);
@@ -203,7 +205,8 @@ fn warning(page: Page, table: Table, is_shown: RwSignal<bool>, around: &Element)
         .children([keep, choice("", say!("puzzle-step.show-hint"), true)])
 }
 
-/// Why the step gives no point, the lesson's points, and the way on.
+/// Builds the puzzle's footer: any reason why the step earns no point, the lesson's points, and the
+/// navigation.
 fn foot(page: Page) -> El {
     if page.is_lecture() {
         return el("div").class("puzzle-foot guided-bar").children(bar::lecture(page));

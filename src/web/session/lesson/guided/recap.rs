@@ -1,6 +1,7 @@
-//! The recap of a part of the course: how far the learner is, the way on, and its lessons' pictures with questions.
+//! The recap page of a course part: the learner's progress, a button to continue, and a card with a picture
+//! and a question for each lesson.
 //!
-//! A lesson is fetched and run only when its card comes near the window, and only one at a time.
+//! Lessons are fetched and run one at a time, and only when their card is near the viewport.
 
 mod outcomes;
 
@@ -23,17 +24,17 @@ use crate::session::page::Page;
 use crate::shell::library;
 use crate::shell::next;
 
-/// How long the page rests before it looks for the next card to draw.
+/// The interval between checks for the next card to draw.
 const POLL: Duration = Duration::from_millis(60);
 
-/// A card whose lesson has yet to run.
+/// A recap card whose lesson has not been run yet.
 struct Waiting {
     id: &'static str,
     picture: El,
     answer: El,
 }
 
-/// The page.
+/// Builds the recap page of a course part.
 pub fn recap(page: Page, recap: Recap) -> El {
     let title = el("h1").attr("tabindex", "-1").text(&next::title(Thing::Recap(recap)));
     dom::start_at(title.raw());
@@ -51,7 +52,8 @@ pub fn recap(page: Page, recap: Recap) -> El {
         .child(super::points::of_course(page))
 }
 
-/// Says that the sitting is over if the learner has reached the part's end, and leads on.
+/// Builds the banner with the learner's progress and a button to continue. If the part is finished, it
+/// announces the end of the study session.
 fn way_on(page: Page, recap: Recap) -> Option<El> {
     let (n, part) = (1..).zip(path::module()).find(|(_, part)| part.recap() == Some(recap))?;
     let is_over = next::is_done(page.host, *part.things.last()?);
@@ -61,7 +63,7 @@ fn way_on(page: Page, recap: Recap) -> Option<El> {
     Some(el("div").class("up-next").child(says).child(onward.button(page.host)))
 }
 
-/// Puts in the recap's text, and draws its cards for as long as the page `is_there`.
+/// Loads the recap into `text`, and then draws its cards until all are done or `is_there` is disposed.
 async fn fill(page: Page, recap: Recap, text: El, owner: Owner, is_there: RwSignal<()>) {
     let markdown = match texts::fetch(&format!("recaps/{}.md", recap.id())).await {
         Ok(markdown) => markdown,
@@ -89,7 +91,7 @@ async fn fill(page: Page, recap: Recap, text: El, owner: Owner, is_there: RwSign
     }
 }
 
-/// A lesson's question, the place for its picture, and its folded answer.
+/// Builds a lesson's recap card: its question, a placeholder for its picture, and its collapsed answer.
 fn card(topic: &'static Topic, question: &str, waiting: &mut Vec<Waiting>) -> El {
     let link = el("a").attr("href", &format!("#{}/{FIRST_STEP}", topic.id)).text(question);
     let (picture, answer) = (el("div").class("recap-picture").text(say!("recap.drawing")), el("div"));
@@ -102,7 +104,7 @@ fn card(topic: &'static Topic, question: &str, waiting: &mut Vec<Waiting>) -> El
         .child(el("details").child(el("summary").text(say!("recap.answer"))).child(answer))
 }
 
-/// The first card in the window, or else the first within a window's height of it.
+/// Returns the index of the first card in the viewport, or else of the first within one window height of it.
 fn nearest(waiting: &[Waiting]) -> Option<usize> {
     let height = window().inner_height().ok()?.as_f64()?;
     [0.0, height].into_iter().find_map(|margin| {
@@ -113,7 +115,7 @@ fn nearest(waiting: &[Waiting]) -> Option<usize> {
     })
 }
 
-/// Fills a card, and draws its picture again for each new size.
+/// Fills in a card's answer and picture, and redraws the picture when it is resized.
 fn draw(page: Page, ending: Ending, picture: &El, answer: El) {
     let _ = answer.html(&with_units_joined(ending.sentence()));
     let (size, own) = (dom::size_of(picture), picture.raw().clone());

@@ -1,4 +1,5 @@
-//! A board with one search for each choice of a dial. A row names the claim that its counterexample breaks, and opens it.
+//! A table with one counterexample search per choice of a dial. Each row names the violated claim and opens
+//! its counterexample.
 
 use std::rc::Rc;
 
@@ -13,13 +14,13 @@ use crate::session::lab::matrix::pool;
 use crate::session::lab::matrix::search::{Search, State};
 use crate::session::page::Page;
 
-/// Each search may hold some hundred megabytes.
+/// The maximum number of concurrent searches. Each may use several hundred megabytes.
 const MAX_AT_ONCE: usize = 4;
 
-/// Each row's title, link and search.
+/// The title, run link and search handle of each table row.
 type Rows = Rc<Vec<(&'static str, String, Search)>>;
 
-/// The step's board, if it has one. It stands in place of the picture until a row is opened.
+/// Builds the step's table of searches, if it has one. The table replaces the picture until a row is opened.
 pub fn board(page: Page) -> El {
     let rows = page.slow_part(screen::search_board);
     let opened = RwSignal::new("");
@@ -62,7 +63,7 @@ fn table(page: Page, rows: Vec<(&'static str, String)>, opened: RwSignal<&'stati
         .child(back)
 }
 
-/// Starts idle rows while there is room, and again whenever one ends.
+/// Starts idle searches up to the concurrency limit, and does so again whenever one ends.
 fn start_next(rows: &Rows) {
     let running = rows.iter().filter(|row| untrack(|| row.2.is_running())).count();
     // The first choice is usually the correct protocol, whose search takes longest.

@@ -1,4 +1,5 @@
-//! The text beside the picture: one question and its answers, and later what the run has shown.
+//! The text panel of a lesson step: a question with its answer choices, and afterwards the explanation of the
+//! run.
 
 use lightcone_app::badge::Badge;
 use lightcone_app::screen::{self, Outcome, StepView};
@@ -17,14 +18,14 @@ use crate::session::code::{exercise, sandbox};
 use crate::session::lab::switches;
 use crate::session::page::Page;
 
-/// The step.
+/// Builds the text panel of the current lesson step.
 pub fn step(page: Page) -> El {
-    // In the Lab it stands in the panel of that name.
+    // In the Lab, the surrounding panel already has this label.
     let around = match page.is_guided.get_untracked() {
         true => el("section").class("say").attr("aria-label", say!("lesson.name")),
         false => el("div").class("say"),
     };
-    // A link to an exact state in a frame: what happened there is all that is said.
+    // An iframe opened from a link to an exact state shows only what happened at that point.
     if page.is_embedded && !page.opened_from.get_untracked().is_empty() {
         let status = page.spoken_part(|model| model.status.clone());
         let title = page.read(|model| model.title().to_owned());
@@ -36,13 +37,13 @@ pub fn step(page: Page) -> El {
     with_foot(page, views, terms::explained(around), with_inputs(page, views, told(page, views)))
 }
 
-/// In one column, what stands above the stage: the question and its prose.
+/// Builds the question and its text, which go above the stage in the one-column layout.
 pub fn above_stage(page: Page) -> El {
     let around = el("section").class("say is-above").attr("aria-label", say!("lesson.name"));
     terms::explained(around).child(told(page, Views::of(page)))
 }
 
-/// In one column, what stands below the stage: the answers and controls, and the way on.
+/// Builds the answers, controls and navigation, which go below the stage in the one-column layout.
 pub fn below_stage(page: Page) -> El {
     let views = Views::of(page);
     let inputs = with_inputs(page, views, el("div").class("step"));
@@ -53,7 +54,8 @@ pub fn below_stage(page: Page) -> El {
 #[derive(Clone, Copy)]
 struct Views {
     whole: Memo<Option<StepView>>,
-    /// Without the choice, so that what is typed or focused stays while only that changes.
+    /// The step's view without the selected answer, so that selecting one does not reset typed text or the
+    /// focus.
     shown: Memo<Option<StepView>>,
 }
 
@@ -66,9 +68,9 @@ impl Views {
     }
 }
 
-/// The question and its prose, or what the run has shown.
+/// Builds the step's question and text or, once answered, the explanation of the run.
 fn told(page: Page, Views { shown, .. }: Views) -> El {
-    // A lecture and a frame of another page have no hand-in.
+    // Lectures and embedded pages have no hand-in.
     let uncounted =
         page.part(move |model| model.why_uncounted().filter(|_| !page.is_embedded && !page.is_lecture()));
     let step = el("div")
@@ -76,7 +78,7 @@ fn told(page: Page, Views { shown, .. }: Views) -> El {
         .shows(move || shown.get().map_or_else(|| waiting(page), |step| said(page, &step)))
         .shows(move || uncounted.get().iter().map(|why| el("p").class("muted small").text(why)).collect());
     scroll_to_what_is_new(page, &step);
-    // The answers are gone, and with them the focus of whoever goes by keys.
+    // Answering removes the answer buttons, so a keyboard user would lose the focus.
     let answered = page.part(|model| model.guide().chosen.filter(|_| model.guide().phase == Phase::Answered));
     follow(move || {
         if answered.get().is_some() {
@@ -90,9 +92,9 @@ fn told(page: Page, Views { shown, .. }: Views) -> El {
     step
 }
 
-/// Appends what the learner can change, ask for and answer.
+/// Appends the step's interactive parts to `step`: controls, hints and answer buttons.
 fn with_inputs(page: Page, Views { whole: view, shown }: Views, step: El) -> El {
-    // What can be changed keeps its elements while the text follows the run: a hand may be on them.
+    // Do not rebuild the controls when the text changes, because the user may be operating them.
     let flips = page.part(|model| screen::flips(model).len());
     let controls = Memo::new(move || {
         view.with(|view| view.as_ref().map(|view| (view.step, flips.get(), view.controls.clone())))
@@ -114,21 +116,22 @@ fn with_inputs(page: Page, Views { whole: view, shown }: Views, step: El) -> El 
         .child(score(page))
         .shows(move || controls.get().map(|(_, _, names)| changes(page, &names)).unwrap_or_default())
         .shows(hints)
-        // In the Lab it stands below the claims.
+        // The Lab's lesson panel places the search and the quiz itself.
         .maybe(page.is_guided.get_untracked().then(|| orders::search(page)))
         .maybe(page.is_guided.get_untracked().then(|| crate::session::lesson::quiz::quiz(page)))
         .shows(move || shown.get().map(|step| offers(page, &step, view)).unwrap_or_default())
         .shows(super::points::at_end(page))
 }
 
-/// What the badges on the messages mean. In speech each message says that itself.
+/// Builds the legend for the badges on messages. It is hidden from screen readers, because each message
+/// describes its own badge.
 fn badge_key() -> El {
     let entry = |(badge, says): (Badge, &str)| el("span").attr("data-sign", badge.sign()).text(says);
     let entries = [(Badge::Lose, say!("stage.key-lose")), (Badge::BringBack, say!("stage.key-bring-back"))];
     el("p").class("badge-key").attr("aria-hidden", "true").children(entries.map(entry))
 }
 
-/// Appends the step, its program and the way on.
+/// Appends `step`, its program editor and the navigation footer to `around`.
 fn with_foot(page: Page, Views { shown, .. }: Views, around: El, step: El) -> El {
     around
         .child(step)
@@ -136,7 +139,7 @@ fn with_foot(page: Page, Views { shown, .. }: Views, around: El, step: El) -> El
         .shows(move || shown.get().iter().map(|step| onward::onward(page, step)).collect())
 }
 
-/// What is new is read from its beginning, however far one had scrolled.
+/// Installs an effect that scrolls new step content to its beginning, wherever the user had scrolled to.
 fn scroll_to_what_is_new(page: Page, step: &El) {
     let place = page.part(|model| {
         let guide = model.guide();
@@ -148,10 +151,11 @@ fn scroll_to_what_is_new(page: Page, step: &El) {
         let (lesson, step, phase, is_chosen) = place.get();
         let is_new = before.replace((lesson, step)) != Some((lesson, step));
         let own = own.clone();
-        // Scrolling lays the page out, so it waits until all that changes has changed.
+        // Scrolling forces a layout, so wait until all updates are done.
         dom::when_settled(move || {
             own.set_scroll_top(0);
-            // On a phone the window scrolls. It stays while a dial under the finger answers the step.
+            // On a phone the window itself scrolls. It must not move when the step is answered by dragging a
+            // dial.
             if page.is_guided.get_untracked() && (is_new || is_chosen || phase == Phase::Playing) {
                 let top = if phase == Phase::Playing && !is_new { scroll_for_stage() } else { None };
                 window().scroll_to_with_x_and_y(0.0, top.unwrap_or(0.0));
@@ -160,7 +164,7 @@ fn scroll_to_what_is_new(page: Page, step: &El) {
     });
 }
 
-/// The scroll position at which the stage ends above Back and Next.
+/// Returns the scroll position at which the stage's bottom edge is just above the Back and Next buttons.
 fn scroll_for_stage() -> Option<f64> {
     let bounds = |selector| Some(document().query_selector(selector).ok()??.get_bounding_client_rect());
     let free = window().inner_height().ok()?.as_f64()? - bounds(".is-below .step-ways")?.height();
@@ -173,7 +177,7 @@ pub(super) fn focus_heading() {
     }
 }
 
-/// What a learner who plays the network has come to, and the way to show it to others.
+/// Builds the score of a learner who is playing the role of the network, with a button to share it.
 pub fn score(page: Page) -> El {
     let score = page.slow_part(screen::score);
     el("div").class("score").shows(move || {
@@ -183,7 +187,7 @@ pub fn score(page: Page) -> El {
     })
 }
 
-/// What stands there until the text has come, or instead of it.
+/// Builds the placeholder for a lesson that is still loading or has failed to load.
 fn waiting(page: Page) -> Vec<El> {
     let heading = el("h1").text(&page.read(|model| super::term(model).to_owned()));
     match page.lesson_failed.get() {
@@ -200,7 +204,7 @@ fn waiting(page: Page) -> Vec<El> {
     }
 }
 
-/// The question, or what the run has shown.
+/// Builds the step's heading and text, with the feedback once it has been answered.
 fn said(page: Page, step: &StepView) -> Vec<El> {
     let crumb = el("p").class("crumb").text(&page.read(|model| super::term(model).to_owned()));
     let heading =
@@ -219,14 +223,16 @@ fn said(page: Page, step: &StepView) -> Vec<El> {
         .collect()
 }
 
-/// A step's prose, and the folded card of an ending. In one column the stage stands between the two.
+/// Splits a step's text into its prose and the collapsed card that ends a lesson. In the one-column layout
+/// the stage goes between them.
 fn parted(step: &StepView) -> (&str, &str) {
     step.text.split_at(step.text.find(FOLD).unwrap_or(step.text.len()))
 }
 
-/// What was said and whether it went so, and after a wrong answer the right one.
+/// Builds the feedback on the learner's answer: what they chose, whether it was correct and, if not, the
+/// correct answer.
 fn outcome(page: Page, step: &StepView) -> Option<El> {
-    // A lecture marks it in the list of answers.
+    // A lecture marks the correct answer in its list of answers instead.
     let right = page.read(lightcone_app::right_answer).filter(|_| !page.is_lecture());
     let right = right.map(|html| ["<span class=\"right-answer\">", &html, "</span>"].concat());
     let Some(Outcome { said, is_right, reply, verdict }) = &step.outcome else {
@@ -239,7 +245,7 @@ fn outcome(page: Page, step: &StepView) -> Option<El> {
     Some(terms::prose(page, if *is_right { "said is-right" } else { "said" }, html))
 }
 
-/// The answers, the way to the step's exercise, and an ending's card.
+/// Builds the answer buttons, the button for the step's exercise, and the collapsed card that ends a lesson.
 fn offers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> Vec<El> {
     let exercise = step.exercise.clone().map(|id| {
         let draws = id == DRAWS;
@@ -253,7 +259,8 @@ fn offers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> Vec<El> 
     std::iter::once(answers(page, step, view)).chain(exercise).chain(fold).collect()
 }
 
-/// The answers, each of which runs the step, or the button that runs a step without a question.
+/// Builds the answer buttons, each of which runs the step, or a single run button if the step has no
+/// question.
 fn answers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> El {
     let commit = move || page.send(Msg::Guide(LessonMsg::Commit));
     let choice = |(nth, html): (usize, &String)| {
@@ -285,14 +292,15 @@ fn answers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> El {
     el("div").class("answers").maybe(group).maybe(ballot::picks(page, step)).maybe(placed).maybe(run)
 }
 
-/// What the step lets one change: two things at most, or the switches that it is about.
+/// Builds the controls that the step offers: at most two named controls, or the assumption switches that it
+/// teaches.
 fn changes(page: Page, names: &[String]) -> Vec<El> {
     let rows: Vec<El> = names.iter().filter_map(|name| switches::one(page, name)).collect();
     let controls = (!rows.is_empty()).then(|| el("div").class("controls").children(rows));
     let miss = page.part(screen::miss);
     let says = move || miss.with(|miss| (!miss.is_empty()).then(|| el("p").html(miss)).into_iter().collect());
     let says = el("div").class("miss").attr("aria-live", "polite").shows(says);
-    // The Lab says it in its status line, and a lesson's own words come first.
+    // The Lab shows the caveat in its status line, and the lesson's own feedback takes precedence.
     let caveat = page.part(|model| {
         if model.caveat.is_empty() && screen::is_told_of_another_run(model) {
             return say!("lesson.changed").to_owned();
@@ -304,7 +312,7 @@ fn changes(page: Page, names: &[String]) -> Vec<El> {
     controls.into_iter().chain(flips(page)).chain([says, caveat]).collect()
 }
 
-/// The switches that a step is about, and what the broken ones have let in.
+/// Builds the assumption switches that a step teaches, each with a description of its effect while broken.
 fn flips(page: Page) -> Option<El> {
     let all = page.part(screen::flips);
     let count = all.with_untracked(Vec::len);

@@ -1,4 +1,4 @@
-//! The glossary's terms in a step's text, and the tooltip that explains one on hover, focus or tap.
+//! Marks glossary terms in a step's text, and explains them in a tooltip on hover, focus or tap.
 
 use lightcone_course::lesson::Glossary;
 use lightcone_course::lesson::sanitize::with_units_joined;
@@ -10,17 +10,17 @@ use crate::kit::prelude::*;
 use crate::kit::{dom, texts};
 use crate::session::page::Page;
 
-/// The glossary's file, beside the page.
+/// The path of the glossary file, relative to the page.
 const FILE: &str = "glossary.md";
 
-/// The tooltip's id.
+/// The element id of the glossary tooltip.
 const TOOLTIP: &str = "term-meaning";
 
-/// The tooltip's greatest width, and its least distance from the window's edge, in pixels.
+/// The tooltip's maximum width and its minimum distance from the window's edge, in pixels.
 const WIDTH: f64 = 300.0;
 const MARGIN: f64 = 8.0;
 
-/// Loads the glossary unless it is there. Without it a lesson has no tooltips.
+/// Loads the glossary if it is not loaded yet. If loading fails, lessons have no tooltips.
 pub async fn load(page: Page) {
     if page.glossary.with_untracked(|known| known.entries().is_empty())
         && let Ok(text) = texts::fetch(FILE).await
@@ -29,7 +29,7 @@ pub async fn load(page: Page) {
     }
 }
 
-/// An element with a lesson's HTML, in which terms are marked once the glossary has come.
+/// Builds an element from a lesson's HTML. Glossary terms are marked once the glossary has loaded.
 pub fn prose(page: Page, class: &str, html: String) -> El {
     let prose = el("div").class(class);
     let own = prose.raw().clone();
@@ -39,12 +39,13 @@ pub fn prose(page: Page, class: &str, html: String) -> El {
     prose
 }
 
-/// Gives the terms inside this element their tooltip.
+/// Adds a tooltip to the glossary terms inside `around`.
 pub fn explained(around: El) -> El {
     explained_as(around, TOOLTIP)
 }
 
-/// The same with another id for the tooltip, for a second element of the page.
+/// Adds a tooltip with the element id `id` to the glossary terms inside `around`, for pages that need a
+/// second tooltip.
 pub fn explained_as(around: El, id: &'static str) -> El {
     let shown = RwSignal::new(None::<String>);
     let tooltip = el("div")
@@ -71,7 +72,7 @@ pub fn explained_as(around: El, id: &'static str) -> El {
     };
     around
         .child(tooltip)
-        // Not `mouseover`, which also comes when new text appears under a resting pointer.
+        // Not `mouseover`, which also fires when new text appears under a stationary pointer.
         .on("mousemove", enter.clone())
         .on("focusin", enter)
         .on("mouseleave", move |_: Event| shown.set(None))
@@ -79,7 +80,7 @@ pub fn explained_as(around: El, id: &'static str) -> El {
         .on("keydown", dismiss)
 }
 
-/// Puts the tooltip right below a term, or above it in the window's lowest third.
+/// Positions the tooltip directly below `term`, or above it if the term is in the bottom third of the window.
 fn place(tooltip: &El, term: &Element) {
     let size = |size: Result<wasm_bindgen::JsValue, _>| size.ok().and_then(|it| it.as_f64()).unwrap_or(0.0);
     let (width, height) = (size(window().inner_width()), size(window().inner_height()));

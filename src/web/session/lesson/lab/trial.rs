@@ -1,7 +1,7 @@
-//! The clocks on trial: of how many pairs of cause and effect each gets the order wrong, in this run.
+//! The clock trial, a table of how many cause-and-effect pairs in this run each clock orders incorrectly.
 //!
-//! It is counted when the run has stood still for a moment. Where that takes long it is counted when asked for, so
-//! that stepping stays quick. Must not know what any clock promises.
+//! The pairs are counted shortly after the run pauses. If that would be slow, they are counted only on
+//! request, so that stepping stays responsive. Must not depend on the guarantees of any clock.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -19,32 +19,32 @@ use crate::kit::words::say;
 use crate::kit::{dom, panic};
 use crate::session::page::Page;
 
-/// How long the run stands still before the pairs are counted.
+/// How long the run must be paused before its event pairs are counted.
 const REST: Duration = Duration::from_millis(300);
 
-/// The same where counting would be felt.
+/// How long the run must be paused before a count that would cause a noticeable delay.
 const LONG_REST: Duration = Duration::from_millis(1_500);
 
-/// A count that takes longer than this, in milliseconds, would be felt.
+/// The counting time, in milliseconds, above which the delay is noticeable.
 const QUICK: f64 = 30.0;
 
-/// A count that takes longer than this is made only when asked for.
+/// The estimated counting time, in milliseconds, above which pairs are counted only on request.
 const SLOW: f64 = 300.0;
 
-/// How many events are counted unasked before it is known how long that takes.
+/// The number of events up to which pairs are always counted automatically, without estimating the time.
 const FEW: usize = 400;
 
-/// What was counted, and when.
+/// The results of the last count, and the turn at which it was made.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Counted {
     turn: u64,
     rows: Vec<TrialRow>,
-    /// How many events there were, and how long it took in milliseconds.
+    /// The number of events in the last count. `took` is its duration in milliseconds.
     events: usize,
     took: f64,
 }
 
-/// The card where the lesson is about clocks, and a way to it elsewhere.
+/// Builds the clock trial card if the scene is about clocks, and otherwise a button that reveals it.
 pub(super) fn asked(page: Page, scene: &Scene) -> Vec<El> {
     let is_asked = RwSignal::new(scene.is_about_clocks());
     let ask = move || vec![button("quiet", move || is_asked.set(true)).text(say!("trial.try-the-clocks-on"))];
@@ -52,7 +52,7 @@ pub(super) fn asked(page: Page, scene: &Scene) -> Vec<El> {
     vec![el("div").shows_if(move || is_asked.get(), move || vec![trial(page)]), way]
 }
 
-/// The card.
+/// Builds the card that shows how often each clock orders events incorrectly.
 fn trial(page: Page) -> El {
     let counted = RwSignal::new(Counted::default());
     let place = page.slow_part(|model| {
@@ -138,8 +138,8 @@ fn trial(page: Page) -> El {
         )
 }
 
-/// For how long the run must have stood still before the pairs are counted, going by how long it took last time:
-/// it takes time with the square of the events. `None` if they are counted only when asked for.
+/// Returns how long the run must be paused before its pairs are counted, or `None` if they are counted only
+/// on request. The cost is extrapolated from the `last` count, and is quadratic in the number of events.
 fn rest(page: Page, last: &Counted) -> Option<Duration> {
     let events = page.read(|model| model.trace().len());
     match events {
@@ -147,7 +147,7 @@ fn rest(page: Page, last: &Counted) -> Option<Duration> {
         1..=FEW => return Some(REST),
         _ => {}
     }
-    // A first count of a long run is tried on what such runs take as a rule.
+    // Without a large enough earlier count, assume a typical cost.
     let (took, of) = if last.events > FEW / 2 { (last.took, last.events) } else { (4.0, FEW) };
     let ratio = events as f64 / of as f64;
     match took * ratio * ratio {
@@ -157,7 +157,7 @@ fn rest(page: Page, last: &Counted) -> Option<Duration> {
     }
 }
 
-/// How many are wrong, and the way to the first of them.
+/// Builds the cell with the number of incorrectly ordered pairs, which links to the first of them.
 fn wrong(page: Page, row: RwSignal<TrialRow>) -> El {
     let first = move || row.with(|row| row.first);
     let go = move || {

@@ -1,6 +1,7 @@
-//! Worlds side by side: the records that were compared, and a lid on each world to lift.
+//! Compares the records that were observed in a scene's alternative worlds. Each world has a button that
+//! reveals what really happened.
 //!
-//! Must not know what is behind a lid.
+//! Must not depend on what is revealed.
 
 use lightcone_app::screen::{self, WorldRow};
 use lightcone_app::{Msg, ViewAs};
@@ -11,7 +12,7 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// The card, in a scene that has worlds.
+/// Builds the card that compares the scene's alternative worlds. It is empty if the scene has none.
 pub(super) fn worlds(page: Page) -> Vec<El> {
     let all = page.slow_part(screen::worlds);
     let has_worlds = Memo::new(move || all.with(Option::is_some));
@@ -28,12 +29,12 @@ pub(super) fn worlds(page: Page) -> Vec<El> {
     vec![el("div").shows_if(move || has_worlds.get(), card)]
 }
 
-/// A world: its record, and what is behind it once the lid is lifted.
+/// Builds the row for one world: its observed record and, once revealed, what really happened.
 fn world(page: Page, row: RwSignal<WorldRow>) -> El {
     let name = row.with_untracked(|row| row.name.clone());
     let truth = Memo::new(move || row.with(|row| row.truth.clone()));
     let lift = move || {
-        // Only the observer outside sees what is behind it.
+        // Only the outside observer can see what really happened.
         page.send(Msg::ViewAs(ViewAs::Outside));
         page.send(Msg::Lanes(row.with_untracked(|row| row.lanes.clone())));
     };

@@ -1,4 +1,5 @@
-//! The module's last screen: each outcome with a tick or the step to revisit, by the first answers to the ending's questions.
+//! The module's final screen. It lists each learning outcome with a check mark or a step to revisit, based on
+//! the learner's first answers to the closing questions.
 
 use lightcone_app::next::Thing;
 use lightcone_app::next::path::{self, OUTCOMES, Outcome};
@@ -16,10 +17,11 @@ use crate::kit::words::say;
 use crate::session::page::Page;
 use crate::shell::{address, library, next};
 
-/// For each outcome whether the first answer was right; `None` without an answer.
+/// For each learning outcome, whether the learner's first answer was correct, or `None` if unanswered.
 type Marks = [Option<bool>; OUTCOMES.len()];
 
-/// The screen, with the recap's `text` beside its button. A learner who has not been to the questions is taken to them.
+/// Builds the learning outcomes screen, with the recap's `text` beside its button. A learner who has not seen
+/// the closing questions is redirected to them.
 pub(super) fn view(page: Page, title: El, text: El) -> El {
     let has_come = |model: &Model| {
         let guide = model.guide();
