@@ -1,11 +1,11 @@
-//! A log as JSON: an array of objects, an object in which there is one, or objects one behind the other.
+//! Reads JSON logs: an array of objects, an object that contains such an array, or a sequence of objects.
 //!
 //! # What it does
-//! Reads each object as an event, with the fields that a log of one object a line has.
+//! Reads each object as an event, with the same fields as in newline-delimited JSON.
 //!
 //! # What to look for
-//! An object may hold the array in any member, and that in another; the first that holds events is taken, and later ones
-//! are reported as left out.
+//! The array may be in any member, including a nested one. The first member with events is read, and later
+//! ones are reported as skipped.
 //!
 //! # Sources
 //! RFC 8259.
@@ -24,13 +24,14 @@ use crate::{Format, Source};
 pub(crate) const ENTRY: Format =
     Format { id: "json", title: "JSON", doc: lightcone_engine::module_doc!("json.rs"), recognise, read };
 
-/// How deep events may lie in objects and arrays.
+/// Maximum JSON nesting depth searched for events.
 const MAX_DEPTH: usize = 8;
 
-/// How many objects of a list are looked at to see whether it is one of events: the first may be different.
+/// Number of objects checked to decide whether an array holds events, since the first may be atypical.
 const OBJECTS_TRIED: usize = 8;
 
-/// It begins like an array or an object of JSON. One that was cut off is one as well, and is told where it ends.
+/// Returns whether the text starts like a JSON object or array of objects. Truncated JSON also matches, so
+/// that the reader can report where it ends.
 fn recognise(text: &Text<'_>) -> bool {
     let text = text.whole().trim_start();
     let inside = text.strip_prefix('[').map(|rest| rest.trim_start().trim_start_matches('[').trim_start());
@@ -39,7 +40,7 @@ fn recognise(text: &Text<'_>) -> bool {
         && !text.lines().next().is_some_and(is_stamp)
 }
 
-/// `{"a":1} sends`: a line that goes on behind an object is no JSON.
+/// Returns whether a line has non-JSON text after a JSON value, as in `{"a":1} sends`.
 fn is_stamp(line: &str) -> bool {
     let mut values = serde_json::Deserializer::from_str(line).into_iter::<&RawValue>();
     values.next().is_some_and(|value| value.is_ok()) && values.next().is_some_and(|value| value.is_err())
@@ -58,7 +59,7 @@ fn read(text: &Text<'_>, options: &Options) -> Result<Vec<Source>, BadLog> {
     for value in serde_json::Deserializer::from_str(whole).into_iter::<&RawValue>() {
         let value = match value {
             Ok(value) => value.get(),
-            // Of a list that was cut off, what is whole is read.
+            // Read the complete elements of a truncated array.
             Err(error)
                 if error.is_eof() && search.found.is_empty() && whole.trim_start().starts_with('[') =>
             {
@@ -76,7 +77,7 @@ fn read(text: &Text<'_>, options: &Options) -> Result<Vec<Source>, BadLog> {
         };
         limits::check(search.found.len(), MAX_EVENTS, "objects")?;
         if !search.take(value, 0) {
-            // What comes closest is told.
+            // Keep the most likely objects, so that diagnostics refer to them.
             let closest = std::mem::take(&mut search.closest);
             search.found.extend(if closest.is_empty() { vec![value] } else { closest });
         }
@@ -123,7 +124,8 @@ fn read(text: &Text<'_>, options: &Options) -> Result<Vec<Source>, BadLog> {
     Ok(sources)
 }
 
-/// Advice for an event in a list of an object that is itself in a list, such as one of several processes.
+/// Suggests how to flatten the JSON if `event` is in an array inside a nested object, such as one object per
+/// process.
 fn advice_around(value: &str, event: &str, depth: usize) -> Option<String> {
     let holds =
         |part: &str| part.as_bytes().as_ptr_range().contains(&event.as_ptr()) && part.len() > event.len();
@@ -147,7 +149,8 @@ fn advice_around(value: &str, event: &str, depth: usize) -> Option<String> {
     })
 }
 
-/// The same for an object that was taken for an event, but holds a list of events without a host.
+/// Suggests how to flatten the JSON if `object` was mistaken for an event but contains an array of events
+/// without a host.
 fn advice_inside(object: &str) -> Option<String> {
     let fields = Fields::default();
     let mut names = Names::of(&fields);
@@ -176,20 +179,21 @@ fn advice_to_flatten(list: &str, field: &str) -> String {
     )
 }
 
-/// Looks for the events in a value, however deep they lie.
+/// A recursive search for event objects in a JSON value.
 struct Search<'a, 'n> {
     names: Names<'n>,
     found: Vec<&'a str>,
-    /// Lists of which each has the events of one host, and its name.
+    /// Per-host event arrays, as (raw JSON array, host name) pairs.
     hosts: Vec<(&'a str, String)>,
-    /// The longest list of objects in which there was none.
+    /// The longest array of objects in which no event was recognised, kept for diagnostics.
     closest: Vec<&'a str>,
-    /// Members with events that come after another such member.
+    /// Object members whose events were skipped because an earlier member also has events.
     skipped: Vec<&'a str>,
 }
 
 impl<'a> Search<'a, '_> {
-    /// Takes the events of an object that has a list of them for each host: `{"P0": [{…}], "P1": [{…}]}`.
+    /// Collects events from an object with one array per host, such as `{"P0": [{…}], "P1": [{…}]}`. Returns
+    /// whether the object has that shape.
     fn take_by_host(&mut self, value: &'a str) -> bool {
         let (mut lists, mut events, mut is_it) = (Vec::new(), Vec::new(), true);
         let _no_object = each_member(value, |name, list| {
@@ -198,7 +202,7 @@ impl<'a> Search<'a, '_> {
                 events.push(event);
                 Ok(())
             });
-            // The first tells for all.
+            // Check only the first element of each array.
             is_it &= events.get(before).is_none_or(|first| {
                 !rows::has_host(first, &mut self.names)
                     && rows::is_event(&rows::with_host(first, &name), &mut self.names)
@@ -214,7 +218,7 @@ impl<'a> Search<'a, '_> {
         is_it
     }
 
-    /// Takes the events of a value; says whether there are any.
+    /// Collects the events in a JSON value, and returns whether there were any.
     fn take(&mut self, value: &'a str, depth: usize) -> bool {
         let is_object = value.starts_with('{');
         if depth > MAX_DEPTH || is_object && rows::is_event(value, &mut self.names) {
@@ -236,7 +240,7 @@ impl<'a> Search<'a, '_> {
             }),
         };
         let objects = || parts.iter().copied().filter(|part| part.starts_with('{'));
-        // A few tell for all.
+        // A few objects are enough to classify the rest.
         if objects().take(OBJECTS_TRIED).any(|part| rows::is_event(part, &mut self.names)) {
             self.found.extend(if is_object { objects().collect() } else { parts });
             return true;
@@ -244,7 +248,7 @@ impl<'a> Search<'a, '_> {
         if !is_object && objects().count() > self.closest.len() {
             self.closest = objects().collect();
         }
-        // All lists of a list belong together; of an object the first member that has events.
+        // Combine all nested arrays of an array, but use only the first member of an object that has events.
         let mut has_any = false;
         for part in parts {
             let before = (self.found.len(), self.skipped.len());

@@ -1,12 +1,12 @@
-//! Which messages the sentences of a log tell of, all together.
+//! Infers messages from the free-text lines of a log, considering all lines together.
 //!
 //! # The idea
-//! What a sentence calls a message can be read in several ways: `sends Vote 7 to P2` may send `Vote 7`, `7`, or whatever it is
-//! that P2 receives. The way is right in which most of what is received was sent before, by another host; of several the
-//! simplest. In the same way it is seen which word names the host: see `named/place.rs`.
+//! A message's name is ambiguous: `sends Vote 7 to P2` may send `Vote 7`, `7`, or whatever P2 receives. The
+//! best interpretation matches the most receives with sends by another host, and ties go to the simplest. The
+//! host word is inferred in the same way; see `id_lines/place.rs`.
 //!
-//! Names may come again, as those of heartbeats: then messages from one host to another count in the order of these two. Must not
-//! know whether sentences stood on lines or in objects.
+//! Names may be reused, as for heartbeats. Messages between two hosts are then matched in order. Must not
+//! depend on whether the text came from plain lines or JSON objects.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,30 +15,31 @@ use serde_json::Value;
 use super::rows;
 use crate::text::phrase::{self, Role, Told};
 
-/// What a host says.
+/// One log entry, split into its host, words and fields.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Sentence<'a> {
-    /// Who it is; empty if the sentence itself tells.
+    /// The host that logged the entry, or an empty string if it must be inferred from the words.
     pub(crate) host: &'a str,
     pub(crate) words: Vec<&'a str>,
-    /// What else stands there, by name.
+    /// The entry's named fields.
     pub(crate) fields: &'a [(String, Value)],
 }
 
-/// A message that a sentence tells of.
+/// A send or receive of a message, extracted from a log entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Letter<'a> {
     pub(crate) role: Role,
     pub(crate) name: String,
     pub(crate) host: &'a str,
-    /// To whom, or from whom.
+    /// The receiver of a send, or the sender of a receive, if known.
     pub(crate) peer: Option<&'a str>,
-    /// The number behind its name, which is that of a clock: it is not the same for both sides.
+    /// The number after the message name, which is treated as a Lamport clock because it differs between send
+    /// and receive.
     pub(crate) clock: Option<&'a str>,
 }
 
 impl Letter<'_> {
-    /// The same as fields of an object.
+    /// Converts this send or receive to (name, value) fields of an event object.
     pub(crate) fn fields(&self) -> impl Iterator<Item = (&'static str, String)> + use<> {
         let (verb, end) = if self.role == Role::Sends { ("send", "to") } else { ("receive", "from") };
         let peer = self.peer.unwrap_or_default();
@@ -53,41 +54,41 @@ impl Letter<'_> {
     }
 }
 
-/// What was found.
+/// The sends and receives extracted from a log's entries.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Letters<'a> {
-    /// Of each sentence, its message.
+    /// For each log entry, its send or receive, if it has one.
     pub(crate) all: Vec<Option<Letter<'a>>>,
-    /// How many of those that are received were sent by another host.
+    /// Number of receives that match a send by another host.
     pub(crate) tied: usize,
     received: usize,
 }
 
-/// What may be the name of a message.
+/// A strategy for extracting a message's name from a log entry.
 #[derive(Clone, Copy)]
 enum Way<'a> {
-    /// All that the word for it is followed by.
+    /// Use the whole phrase after the send or receive verb.
     Whole,
-    /// The first word of it that has a number: what follows is that of a clock.
+    /// Use the first word after the verb that contains a digit. A later number is a clock value.
     Numbered,
-    /// What this field says, which is called so.
+    /// Use the value of this field, whose name indicates a message ID.
     Field(&'a str),
-    /// What this field says, if no two messages have it.
+    /// Use the value of this arbitrary field, provided that it is unique for each send.
     Other(&'a str),
-    /// None: it is known by its ends.
+    /// The message has no name, so identify it by its sender and receiver.
     Ends,
 }
 
-/// How many fields are tried.
+/// Maximum number of fields tried as the message ID.
 const MAX_FIELDS: usize = 8;
 
 impl<'a> Letters<'a> {
-    /// Reads all sentences in the way that fits best.
+    /// Extracts sends and receives, using the naming strategy that matches the most of them.
     pub(crate) fn of(sentences: &[Sentence<'a>]) -> Self {
         let mut hosts = BTreeMap::new();
         for host in sentences.iter().map(|sentence| sentence.host).filter(|host| !host.is_empty()) {
             hosts.insert(host, host);
-            // `Process 1` is 1 to others.
+            // Other hosts may refer to `Process 1` as just `1`.
             hosts.entry(host.rsplit(' ').next().unwrap_or(host)).or_insert(host);
         }
         let told = |sentence: &Sentence<'a>| {
@@ -116,7 +117,7 @@ impl<'a> Letters<'a> {
             .chain([Way::Ends])
         {
             let found = Self::read(sentences, &told, &hosts, way);
-            // A message that has a name is the one of that name, though another goes the same way.
+            // Any match by name takes precedence over matching by sender and receiver.
             if best.all.is_empty() || found.tied > best.tied && !(matches!(way, Way::Ends) && best.tied > 0) {
                 best = found;
             }
@@ -156,15 +157,15 @@ impl<'a> Letters<'a> {
                 return None;
             }
             let is_number = |word: &&str| word.bytes().all(|it| it.is_ascii_digit()) && **word != *name;
-            // `m1 (7)`, and `m1 (7, 2)` where the sender's number stands behind.
+            // `m1 (7)`, or `m1 (7, 2)` with the sender's number last.
             let mut behind = told.name.iter().skip_while(|word| **word != name).copied();
-            // Beside the host's own clock it is the message's.
+            // If the line also has the host's clock, this number is the message's timestamp.
             let has_own = || sentence.fields.iter().any(|(name, _)| rows::names_count(name));
             let clock = behind.find(is_number).filter(|_| matches!(way, Way::Numbered) && !has_own());
             Some(Letter { role: told.role, name, host, peer, clock })
         };
         let mut all: Vec<Option<Letter<'a>>> = sentences.iter().zip(told).map(letter).collect();
-        // What was received may be delivered later: that is the host's own doing.
+        // Delivering a message that was already received is a local event.
         let mut received = BTreeSet::new();
         for (letter, told) in all.iter_mut().zip(told) {
             let is_delivery = told.as_ref().is_some_and(|told| told.is_delivery);
@@ -184,7 +185,7 @@ impl<'a> Letters<'a> {
         let received = || all.iter().flatten().filter(is_received);
         let tied = received().filter(|letter| own.contains(&*letter.name)).count();
         let received = received().count();
-        // What nobody else knows may be no message: `received SIGTERM`.
+        // A name unlike any matched one may not be a message: `received SIGTERM`.
         let forms: BTreeSet<String> = own.iter().map(|name| form(name)).collect();
         let is_alike = |letter: &Letter<'_>| tied * 2 >= received && forms.contains(&form(&letter.name));
         let all = all.iter().map(|letter| letter.clone().filter(is_alike)).collect();
@@ -192,7 +193,7 @@ impl<'a> Letters<'a> {
     }
 }
 
-/// The names of messages that one host sent and another received.
+/// Returns the names of the messages whose receives each match sends by exactly one other host.
 fn tied<'a>(all: &'a [Option<Letter<'_>>]) -> BTreeSet<&'a str> {
     let of = |role: Role| all.iter().flatten().filter(move |letter| letter.role == role);
     let hosts: BTreeSet<&str> = all.iter().flatten().map(|letter| letter.host).collect();
@@ -200,7 +201,7 @@ fn tied<'a>(all: &'a [Option<Letter<'_>>]) -> BTreeSet<&'a str> {
     for letter in of(Role::Sends) {
         sent.entry(&letter.name).or_default().insert((letter.host, letter.peer));
     }
-    // Whom the log does not know may be a queue between two.
+    // An endpoint that is not a host in the log may be a queue between two hosts.
     let is_it = |end: Option<&str>, host: &str| end.is_none_or(|end| end == host || !hosts.contains(end));
     let (mut own, mut others) = (BTreeSet::new(), BTreeSet::new());
     for letter in of(Role::Receives) {
@@ -208,7 +209,7 @@ fn tied<'a>(all: &'a [Option<Letter<'_>>]) -> BTreeSet<&'a str> {
         let from = from
             .filter(|(host, to)| *host != letter.host && is_it(letter.peer, host) && is_it(*to, letter.host));
         let from: BTreeSet<&str> = from.map(|(host, _)| *host).collect();
-        // Two may send the same words, if whoever receives them says from whom.
+        // Two hosts may send the same name, provided that the receiver identifies the sender.
         match from.len() {
             0 => {}
             1 => _ = own.insert(&*letter.name),
@@ -218,14 +219,14 @@ fn tied<'a>(all: &'a [Option<Letter<'_>>]) -> BTreeSet<&'a str> {
     &own - &others
 }
 
-/// Whether several messages are sent, each with a name of its own.
+/// Returns whether there are several sends and all have distinct message names.
 fn differ(all: &[Option<Letter<'_>>]) -> bool {
     let sent = || all.iter().flatten().filter(|letter| letter.role == Role::Sends);
     let names: BTreeSet<&str> = sent().map(|letter| &*letter.name).collect();
     names.len() > 1 && names.len() == sent().count()
 }
 
-/// A name with all numbers alike: `e0` for `e17`.
+/// Replaces each run of digits in a name with `0`, so `e17` becomes `e0`.
 pub(crate) fn form(name: &str) -> String {
     let mut form = String::with_capacity(name.len());
     for letter in name.chars() {

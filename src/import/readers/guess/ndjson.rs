@@ -1,12 +1,13 @@
-//! A log of JSON objects, one a line.
+//! Reads newline-delimited JSON, with one event object per line.
 //!
 //! # What it does
-//! Reads from each object the host, what happened, when by the host's clock, and what tells what came before what: a vector
-//! clock, the names of causes or of a parent, or the name of a message that is sent and received. The usual names of fields
-//! are known; others are named, and a name with points reaches into objects.
+//! Reads each object's host, text, timestamp and causal information: a vector clock, the IDs of its causes or
+//! parent, or the ID of a sent or received message. Common field names are recognised, and others can be
+//! specified. A dotted name selects a nested field.
 //!
 //! # What to look for
-//! What other fields hold can be searched. Lines that are no object with a host are listed.
+//! The values of other fields are searchable. Lines that are not an object with a host are listed as
+//! unparsed.
 //!
 //! # Sources
 //! The format of most structured loggers; RFC 8259 for the objects.
@@ -25,10 +26,10 @@ pub(crate) const ENTRY: Format = Format {
     read,
 };
 
-/// How many lines are looked at to recognise the format.
+/// Number of lines sampled to recognise the format.
 const LINES_TRIED: usize = 50;
 
-/// Most of the first lines are objects.
+/// Returns whether most of the first lines are JSON objects, or all objects among them are events.
 fn recognise(text: &Text<'_>) -> bool {
     let lines = || {
         Part::whole(text)
@@ -38,13 +39,13 @@ fn recognise(text: &Text<'_>) -> bool {
             .take(LINES_TRIED)
     };
     let objects = lines().filter(|line| line.starts_with('{') && line.ends_with('}')).count();
-    // Events prove themselves, however much a program prints between them.
+    // Recognisable events are enough, however much other output lies between them.
     let are_events = || {
         let (fields, mut objects) = (Fields::default(), lines().filter(|line| line.starts_with('{')));
         let mut names = rows::Names::of(&fields);
         objects.all(|line| rows::is_event(line, &mut names))
     };
-    // One object alone may hold all events.
+    // A single object may be a container of all events, so require at least two.
     objects > 1
         && (objects * 2 > lines().count() || are_events())
         && lines().any(|line| line.starts_with('{') && rows::is_object(line))

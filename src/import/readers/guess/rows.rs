@@ -1,6 +1,6 @@
-//! An event as an object of JSON, whose fields may have many names.
+//! Interprets a JSON object as an event, recognising many alternative field names.
 //!
-//! What causes what is told by a vector clock, or by names: of causes, of a parent, of messages.
+//! Causality comes from a vector clock, or from the IDs of causes, a parent or messages.
 
 mod add;
 mod host;
@@ -27,13 +27,13 @@ pub(crate) use names::{
 };
 pub(crate) use read::{read, with_host};
 
-/// The field that says in which of several files an object stands.
+/// The name of the synthetic field that records which of several files an object came from.
 pub(crate) const FILE: &str = "(file)";
 
-/// How deep objects are looked into.
+/// Maximum nesting depth at which an event's fields are recognised.
 const MAX_DEPTH: usize = 4;
 
-/// Whether an event sends or receives.
+/// Classifies a word as a send or a receive, or returns `None` if it is neither.
 fn verb(text: &str) -> Option<Said> {
     let text = plain(text);
     phrase::verb(&text).or(match &*text {
@@ -43,24 +43,24 @@ fn verb(text: &str) -> Option<Said> {
     })
 }
 
-/// An event as it was found.
+/// A JSON event object with its fields assigned to roles such as host, clock and time.
 #[derive(Clone, Debug, Default)]
 struct Row<'a> {
-    /// Per role how likely the name was, and the text of the value.
+    /// For each role, the best matching field's rank (lower is better) and its raw JSON value.
     roles: [Option<(usize, &'a str)>; ROLES],
     notes: Vec<(Cow<'a, str>, &'a str)>,
     object: &'a str,
-    /// How the times of its log are spelt.
+    /// The timestamp format used in the log.
     style: Style,
-    /// Whether the user has named the field of the host.
+    /// Whether the user specified the host field.
     is_host_given: bool,
 }
 
 impl<'a> Row<'a> {
-    /// Reads an object.
+    /// Parses a JSON object and assigns its fields to roles.
     ///
     /// # Errors
-    /// What is wrong with it, in words.
+    /// Returns a message if the object is malformed.
     fn read(text: &'a str, names: &mut Names<'_>) -> Result<Self, String> {
         let text = document(text);
         let mut row = Self {
@@ -91,12 +91,12 @@ impl<'a> Row<'a> {
             let mut is_taken = false;
             for &(role, rank) in &meaning.roles {
                 let fits = match role {
-                    // A word that says nothing of sending says nothing here.
+                    // Ignore values that mean neither send nor receive.
                     Role::Verb => scalar(value).is_some_and(|text| verb(&text).is_some()),
                     Role::Part => scalar(value).is_some_and(|text| Part::of(&text) != Part::Other),
-                    // Where a program prints to is no host.
+                    // An output stream is not a host.
                     Role::Host if matches!(value, "\"stdout\"" | "\"stderr\"") => false,
-                    // Nor is the module of a program in Rust.
+                    // A Rust module path is not a receiver.
                     Role::To if name == "target" && value.contains("::") => false,
                     Role::Host | Role::Event | Role::Execution | Role::Time => !value.starts_with(['{', '[']),
                     _ => true,
@@ -110,13 +110,13 @@ impl<'a> Row<'a> {
             match &meaning.inside {
                 Some(before) if value.starts_with('{') && !is_taken && depth < MAX_DEPTH => {
                     let before = before.clone();
-                    // A span that is called `node` tells of one.
+                    // A span named `node` describes a node.
                     let node = Some(value).filter(|_| before == SPAN).and_then(node_of);
                     let path = node.as_ref().map_or(path.clone(), |node| format!("{path} {node}").into());
                     self.take(value, (&path, &node.unwrap_or(before)), depth + 1, names)?;
                 }
                 Some(before) if before.is_empty() && value.starts_with('[') => self.take_tags(value),
-                // What has parts is no text to search for.
+                // Objects and arrays are not stored as searchable text.
                 _ if !is_taken && !value.starts_with(['{', '[']) && name != FILE => {
                     self.notes.push((path, value));
                 }
@@ -127,7 +127,7 @@ impl<'a> Row<'a> {
         each.map_err(|broken| broken.to_string())
     }
 
-    /// The service and the part in a call in a list of tags, as tracing tools write them.
+    /// Extracts the service name and span kind from a tracing tool's list of tags.
     fn take_tags(&mut self, text: &'a str) {
         let _no_tags = each_element(text, |element| {
             let tag: Option<Tag<'a>> = serde_json::from_str(element).ok();
@@ -156,13 +156,13 @@ impl<'a> Row<'a> {
     }
 
     fn show_times(&self, line: u32, survey: &mut Survey) {
-        // `end` may be any field of an event that has no beginning.
+        // Without a start time, a field named `end` could mean anything.
         let Some(time) = self.text(Role::Time) else { return };
         survey.see(line, &time);
         self.text(Role::End).iter().for_each(|end| survey.see(line, end));
     }
 
-    /// Lamport's clock; a clock that is a number alone is one.
+    /// Returns the event's Lamport clock. A clock field that holds a plain number also counts.
     fn lamport(&self) -> Option<u32> {
         self.text(Role::Lamport).or_else(|| self.text(Role::Clock)).and_then(|text| text.parse().ok())
     }
@@ -172,14 +172,16 @@ impl<'a> Row<'a> {
             && self.text(Role::Clock).is_none_or(|text| text.parse::<f64>().is_err())
     }
 
-    /// Whether it looks like an event, by its clock or by what it names.
+    /// Returns whether the object looks like an event: it has a vector clock, or a host and causal
+    /// references.
     fn is_event(&self) -> bool {
         let names_others = [Role::Causes, Role::References, Role::Verb, Role::Sends, Role::Receives];
         let is_linked = names_others.into_iter().any(|role| self.raw(role).is_some());
         self.has_vector() || (is_linked || self.is_span()) && self.host().is_some()
     }
 
-    /// Whether it sends or receives, by a field, or by the text where another field is nothing but a message's name.
+    /// Returns whether the event is a send or a receive. Uses the verb field, or else the event's text if
+    /// there is a dedicated message ID.
     fn verb(&self) -> Option<Said> {
         let has_own_name = self.record().is_some()
             || self.roles[Role::Message as usize].is_some_and(|(rank, _)| rank % DEPTH_RANK < OWN_NAMES);
@@ -190,14 +192,15 @@ impl<'a> Row<'a> {
         self.text(Role::Verb).and_then(|text| verb(&text)).or_else(in_text)
     }
 
-    /// Whether it has a name within a trace.
+    /// Returns whether the object has both a trace ID and its own ID.
     fn is_span(&self) -> bool {
         [Role::Trace, Role::Id].into_iter().all(|role| self.raw(role).is_some())
     }
 
-    /// When it ends. A span may say how long it lasts instead.
+    /// Returns the end time, which for a span may be computed from `begin` and its duration.
     fn end(&self, begin: Option<i64>) -> Option<i64> {
-        /// Nanoseconds in a unit that the name of the field tells: `duration_ms`.
+        /// Nanoseconds per unit for the fields `duration_ms`, `duration_us`, `duration_ns` and
+        /// `duration_nano`.
         const UNITS: [f64; 4] = [1e6, 1e3, 1.0, 1.0];
         let stated = self.time(Role::End);
         if stated.is_some() || !self.is_span() {
@@ -206,7 +209,7 @@ impl<'a> Row<'a> {
         let (rank, lasts) = self.roles[Role::Duration as usize]?;
         let lasts = scalar(lasts)?;
         let start = self.text(Role::Time)?;
-        // A whole number has no known unit, so that only a duration in the same unit can be added.
+        // A numeric start time has no known unit, so only a duration in the same unit can be added.
         let is_in_nanos = start.parse::<f64>().is_err();
         let lasts = match (rank % DEPTH_RANK, is_in_nanos) {
             (0, false) => self.style.duration(&lasts, &start)?,
@@ -217,18 +220,18 @@ impl<'a> Row<'a> {
         begin?.checked_add(lasts)
     }
 
-    /// Where it stands in its topic, which names a message of Kafka.
+    /// Returns a Kafka message ID built from the topic, partition and offset fields.
     fn record(&self) -> Option<String> {
         let (topic, offset) = (self.text(Role::Topic)?, self.text(Role::Offset)?);
         Some(format!("{topic}-{}@{offset}", self.text(Role::Partition).unwrap_or_default()))
     }
 
-    /// Whether what may be the name of a message may be that of more, such as a whole order.
+    /// Returns whether the message ID field may cover several messages, as a request or correlation ID does.
     fn is_shared(&self) -> bool {
         self.roles[Role::Message as usize].is_some_and(|(rank, _)| SHARED.contains(&(rank % DEPTH_RANK)))
     }
 
-    /// Whether it sends or receives the message that it names, if any.
+    /// Returns the direction (send or receive) and ID of the event's message, if it has one.
     fn message(&self) -> Option<(Said, Cow<'a, str>)> {
         if let Some(record) = self.record() {
             return self.verb().zip(Some(Cow::Owned(record)));
@@ -239,7 +242,7 @@ impl<'a> Row<'a> {
         self.verb().zip(self.text(Role::Message).filter(|text| self.text(Role::Verb).as_ref() != Some(text)))
     }
 
-    /// Whether it names causes, or has a name by which others may.
+    /// Returns whether the event refers to causes, or has an ID that other events can refer to.
     fn is_named(&self) -> bool {
         [Role::Causes, Role::References, Role::Id].into_iter().any(|role| self.raw(role).is_some())
     }
@@ -250,7 +253,7 @@ impl<'a> Row<'a> {
             _ => Role::From,
         };
         let is_source = || self.message().is_some() || self.is_named() && self.raw(Role::To).is_none();
-        // `"source"` may be where an event comes from, and not a message.
+        // `"source"` may be the origin of the event rather than the sender of a message.
         let is_place = |(rank, _): &(usize, &str)| FROM_PLACES.contains(&(rank % DEPTH_RANK));
         let place = || {
             let from = self.roles[Role::From as usize].filter(is_place);
@@ -260,7 +263,8 @@ impl<'a> Row<'a> {
         self.text(Role::Host).or_else(|| self.text(end).filter(|_| is_source())).or_else(place)
     }
 
-    /// The host, and which of its instances: two of one name may be at work.
+    /// Returns the host name qualified by its instance or process ID, since several instances may share a
+    /// name.
     fn place(&self) -> Option<String> {
         let host = self.host()?;
         let host = host.trim();
@@ -276,7 +280,7 @@ impl<'a> Row<'a> {
     }
 }
 
-/// Which kind of host a span is called after, if none of its fields names one.
+/// Returns a span's name if it is a word for a host, such as `node`, and the span has no host field.
 fn node_of(span: &str) -> Option<String> {
     let (mut found, mut has_own) = (None, false);
     let _no_object = each_member(span, |name, value| {
@@ -287,22 +291,22 @@ fn node_of(span: &str) -> Option<String> {
     found.map(|name| plain(&name)).filter(|name| !has_own && names_host(name))
 }
 
-/// What stands for no span where spans are numbered from 0 on.
+/// The ID that means "no span" in formats that number spans from 0.
 const NO_SPAN: &str = "-1";
 
-/// What is missing where programs note in which span they are, and no more.
+/// The diagnostic for an event that has trace and span IDs but no parent span.
 pub(crate) const NO_PARENT: &str = "it names its trace and its span, but not the parent of that span, so that nobody can tell which \
     caused which; open the spans themselves, as the tracing tool gives them out, or let the program write the parent as well, \
     as `parentId=…`";
 
-/// What is missing where events share the name of a whole piece of work.
+/// The diagnostic for events that share a correlation ID but do not identify individual messages.
 const NO_VERB: &str = "its id tells what belongs together, and not what caused what; let each message have an \
     id of its own, as `msg_id`, where it is `sent` and where it is `received`, or let each event name its `parent`";
 
-/// How many fields are named in a sentence.
+/// Maximum number of field names listed in a diagnostic.
 const MAX_NAMED: usize = 8;
 
-/// What a value says where its type stands around it: `{"stringValue":{"value":"web"}}`.
+/// Strips type wrappers from a JSON value, so `{"stringValue":{"value":"web"}}` becomes `"web"`.
 fn untyped(value: &str) -> &str {
     const TYPES: [&str; 3] = ["\"value\"", "\"stringValue\"", "\"intValue\""];
     let Some(inside) = value.strip_prefix('{').map(str::trim_start) else { return value };
@@ -317,7 +321,7 @@ fn untyped(value: &str) -> &str {
     first.map_or(value, untyped)
 }
 
-/// The document of an object that says where it is stored, as Elasticsearch answers; or the object itself.
+/// Returns the `_source` document of an Elasticsearch hit, or any other object unchanged.
 fn document(object: &str) -> &str {
     let mut found = object;
     if object.trim_start_matches(['{', ' ']).starts_with("\"_") {
@@ -331,17 +335,17 @@ fn document(object: &str) -> &str {
     found
 }
 
-/// Whether an object looks like an event.
+/// Returns whether a JSON object looks like an event.
 pub(crate) fn is_event(object: &str, names: &mut Names<'_>) -> bool {
     Row::read(object, names).is_ok_and(|row| row.is_event())
 }
 
-/// Whether an object names its host.
+/// Returns whether a JSON object identifies its host.
 pub(crate) fn has_host(object: &str, names: &mut Names<'_>) -> bool {
     Row::read(object, names).is_ok_and(|row| row.host().is_some())
 }
 
-/// Adds events that name others or messages to a log.
+/// Adds events that are linked by cause or message IDs to a log. `objects` holds (line number, JSON) pairs.
 pub(crate) fn add_by_names(log: &mut Log, objects: &[(u32, String)]) -> Result<(), BadLog> {
     let fields = Fields::default();
     let mut names = Names::of(&fields);
@@ -359,14 +363,15 @@ pub(crate) fn add_by_names(log: &mut Log, objects: &[(u32, String)]) -> Result<(
     Ok(())
 }
 
-/// What an object says in words, behind when and where, as a line of its own: the text may be that of a whole log.
+/// Converts a JSON object to a plain line of time, host and text, since the text may itself be a line of
+/// another log format.
 pub(crate) fn said(object: &str) -> Option<String> {
     let row = Row::read(object, &mut Names::of(&Fields::default())).ok()?;
     let text = row.text(Role::Event)?.trim_end().replace('\n', " ");
     Some(match (row.text(Role::Time), row.text(Role::Host)) {
         (Some(time), Some(host)) if row.time(Role::Time).is_some() => format!("{time} {host} {text}"),
         (_, Some(host)) => format!("{host} {text}"),
-        // Where a clock tells whose event it is, any field may name the host.
+        // If the text has a vector clock, any field may name the host, so include them all.
         (_, None) if plain_lines::holds_list(&text) => {
             let words = row.notes.iter().filter_map(|(_, value)| scalar(value));
             let words =
@@ -377,7 +382,7 @@ pub(crate) fn said(object: &str) -> Option<String> {
     })
 }
 
-/// Whether an object can be read as one.
+/// Returns whether the text is a well-formed JSON object.
 pub(crate) fn is_object(object: &str) -> bool {
     each_member(object, |_, _| Ok(())).is_ok()
 }

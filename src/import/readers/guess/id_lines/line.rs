@@ -1,6 +1,6 @@
-//! A line in parts: its fields, written as `parent=e1`, and its words.
+//! Tokenises a log line into words and fields such as `parent=e1`.
 //!
-//! Must not know what other lines say.
+//! Must not depend on the other lines of the log.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -12,7 +12,7 @@ use crate::readers::guess::{rows, vector_clock_lines};
 use crate::text::members::offset;
 use crate::text::{phrase, times};
 
-/// The arrow with which a text begins, however long, and whether it points back: `->`, `<--`.
+/// Parses a leading arrow of any length, such as `->` or `<--`. Returns the arrow and whether it points left.
 fn arrow(text: &str) -> Option<(&str, bool)> {
     let is_shaft = |it: char| "-=~".contains(it);
     let drawn = |text: &str| text.len() - text.trim_start_matches(is_shaft).len();
@@ -22,7 +22,7 @@ fn arrow(text: &str) -> Option<(&str, bool)> {
     match text.strip_prefix('<') {
         Some(rest) => Some(drawn(rest)).filter(|&shaft| shaft > 0).map(|shaft| (&text[..=shaft], true)),
         None => {
-            // `=>` stands between a name and its value.
+            // `=>` separates a name from its value, so it is not an arrow.
             let is_arrow =
                 |shaft: &usize| text[*shaft..].starts_with('>') && !["", "="].contains(&&text[..*shaft]);
             let shaft = Some(drawn(text)).filter(is_arrow)?;
@@ -31,36 +31,37 @@ fn arrow(text: &str) -> Option<(&str, bool)> {
     }
 }
 
-/// How many digits a clock may have that counts events.
+/// Maximum number of digits in a timestamp that is treated as a logical clock.
 const SMALL: usize = 4;
 
-/// How .NET calls how much a line matters.
+/// The abbreviated log levels of .NET.
 const CODED: [&str; 6] = ["trce", "dbug", "info", "warn", "fail", "crit"];
 
-/// What may stand around a field or a word.
+/// Punctuation that is stripped from around fields and words.
 const AROUND: &str = "[](){}<>,;|\"'";
 
-/// The field of the time with which a line begins.
+/// The name of the field that holds a line's leading timestamp.
 pub(super) const TIME: &str = "time";
 
-/// The field of a small timestamp beside a message, which may be the message's or that of the event.
+/// The provisional field name for a small timestamp on a send or receive line. The timestamp may belong to
+/// the message or to the event.
 pub(super) const STAMP: &str = "message timestamp";
 
-/// A line in parts.
+/// A log line split into fields and words.
 #[derive(Debug, Default)]
 pub(super) struct Line<'a> {
     pub(super) number: u32,
     text: &'a str,
-    /// Where the whole file is that of one.
+    /// The host, if the whole file belongs to a single host.
     pub(super) host: Option<&'a str>,
     pub(super) fields: Vec<(String, Value)>,
     pub(super) words: Vec<&'a str>,
-    /// How many brackets were looked into.
+    /// Number of bracketed groups examined so far, limited by `MAX_BRACKETS`.
     brackets: usize,
 }
 
 impl<'a> Line<'a> {
-    /// What a line tells: mostly one event, and of `P1: send(m1), recv(m2)` two.
+    /// Parses the events on a line. There is usually one, but `P1: send(m1), recv(m2)` has two.
     pub(super) fn all(number: u32, text: &'a str) -> Vec<Self> {
         let is_verb = |at: usize| {
             let word = text[at..].split(|it: char| !it.is_alphabetic()).next().unwrap_or_default();
@@ -84,19 +85,20 @@ impl<'a> Line<'a> {
         }
     }
 
-    /// An event of a line in two parts.
+    /// Parses one event from two byte ranges of a line: the prefix shared by all its events, and this event's
+    /// own text.
     fn of(number: u32, text: &'a str, [begin, end]: [Range<usize>; 2]) -> Self {
         let mut line = Self { number, text, ..Self::default() };
         let text = &text[begin];
         let (time, text) = times::leading(text).map_or((None, text), |(time, rest)| (Some(time), rest));
-        // `<SendLog> 'Client(3)' …`: P says first what kind of line it is.
+        // The P language starts each line with its kind: `<SendLog> 'Client(3)' …`.
         let kind = text.strip_prefix('<').and_then(|rest| rest.split_once("Log> "));
         let text = kind.map_or(text, |(_, rest)| rest);
-        // `INFO:root:ann sends`, as Python's `logging` has it.
+        // Python's `logging` format: `INFO:root:ann sends`.
         let level = text.split_once(':');
         let logged = level.filter(|(level, _)| vector_clock_lines::LEVELS.contains(level));
         let logged = logged.and_then(|(_, rest)| rest.split_once(':'));
-        // `info: Web[14] calls`, as .NET has it.
+        // The .NET format: `info: Web[14] calls`.
         let coded =
             level.filter(|(level, _)| CODED.contains(level)).and_then(|(_, rest)| rest.split_once('['));
         let coded = coded.and_then(|(logger, rest)| Some((logger, rest.split_once(']')?.1)));
@@ -111,7 +113,7 @@ impl<'a> Line<'a> {
             Some(time) => line.fields.push((TIME.to_owned(), time.into())),
             None => line.take_time(),
         }
-        // `+12ms` since something.
+        // An elapsed time such as `+12ms`.
         let is_elapsed = |word: &str| {
             word.strip_prefix('+')
                 .is_some_and(|it| it.starts_with(|it: char| it.is_ascii_digit()) && it.ends_with('s'))
@@ -126,10 +128,10 @@ impl<'a> Line<'a> {
         line
     }
 
-    /// Makes fields of what is said in words: `caused by e1`, `Lamport timestamp = 3`.
+    /// Converts phrases such as `caused by e1` and `Lamport timestamp = 3` to fields.
     fn name_fields(&mut self) {
         let cause = self.words.windows(2).position(|pair| rows::names_parents(&pair.concat()));
-        // `it depends on the size`
+        // Exclude prose such as `it depends on the size`.
         let is_id = |at: usize| {
             let word = self.words[at];
             let is_prose = word.len() > 1 && word.chars().all(char::is_lowercase);
@@ -150,7 +152,7 @@ impl<'a> Line<'a> {
             "lamport".clone_into(name);
             self.words.remove(at);
         }
-        // `sends m1 ts=3`: no clock of a machine shows so little.
+        // In `sends m1 ts=3`, the value is too small to be a wall-clock time.
         let is_small = |value: &Value| {
             value.as_str().is_some_and(|it| it.len() <= SMALL && it.bytes().all(|it| it.is_ascii_digit()))
         };
@@ -162,7 +164,7 @@ impl<'a> Line<'a> {
         }
     }
 
-    /// Makes one word of a name that has two: `worker 1`.
+    /// Joins two-word names such as `worker 1` into a single word.
     fn join_names(&mut self) {
         for at in (1..self.words.len()).rev() {
             let (kind, own) = (self.words[at - 1], self.words[at]);
@@ -179,7 +181,8 @@ impl<'a> Line<'a> {
         }
     }
 
-    /// Reads fields and words. `owner` is what stands before the brackets in which they lie: `node{id=a}`.
+    /// Tokenises `text` into fields and words. `owner` is the name before the enclosing braces, such as
+    /// `node` in `node{id=a}`.
     fn take(&mut self, text: &'a str, owner: &str) {
         let mut rest = text;
         loop {
@@ -200,7 +203,7 @@ impl<'a> Line<'a> {
                 false => value.trim_start(),
             });
             let value = value.or_else(|| {
-                // `msg: 1`, `node: 'a@host'`; but `server: sends` is a host and what it does.
+                // `msg: 1` and `node: 'a@host'` are fields, but `server: sends` is a host and a verb.
                 let names_end = || rows::names_host(name) || rows::names_peer(name);
                 let is_number = |value: &str| value.starts_with(|it: char| it.is_ascii_digit());
                 let is_field = |value: &&str| {
@@ -231,7 +234,7 @@ impl<'a> Line<'a> {
                 && self.brackets < vector_clock_lines::MAX_BRACKETS;
             self.brackets += usize::from(opens);
             let inside = opens.then(|| vector_clock_lines::closing(behind)).flatten();
-            // `node{id=a}`, `Message(sender=a, receiver=b)`; but `Ping(seq=7)` is a name.
+            // `node{id=a}` and `Message(sender=a, receiver=b)` contain fields, but `Ping(seq=7)` is a name.
             let has_end = |text: &str| {
                 text.split(['(', ','])
                     .any(|it| it.split_once('=').is_some_and(|(name, _)| rows::names_peer(name)))
@@ -241,7 +244,7 @@ impl<'a> Line<'a> {
                 text.contains('=') && (text.starts_with('{') || has_end(text))
             };
             if let Some(end) = inside.filter(is_inside) {
-                // `Message(from=a)` is the message itself.
+                // The fields of `Message(from=a)` describe the message itself, so they get no prefix.
                 self.take(&behind[1..end], if behind.starts_with('{') { name } else { "" });
                 rest = &behind[end..];
                 continue;
@@ -259,7 +262,8 @@ impl<'a> Line<'a> {
         }
     }
 
-    /// Puts words for an arrow, which says who sends to whom: `P1 -> P2 Vote` is P1's line, and `P1 -> P2 recv Vote` that of P2.
+    /// Rewrites an arrow between hosts as a send or receive in words. `P1 -> P2 Vote` becomes an event of P1,
+    /// and `P1 -> P2 recv Vote` an event of P2.
     fn say_arrows(&mut self) {
         let Some(at) = self.words.iter().position(|word| arrow(word).is_some()) else { return };
         let is_back = arrow(self.words[at]).is_some_and(|(_, is_back)| is_back);
@@ -287,7 +291,8 @@ impl<'a> Line<'a> {
         self.words.extend(if is_sent { ["to", to] } else { ["from", from] });
     }
 
-    /// Whether it tells when, and which signs stand around a word.
+    /// Returns whether the line has a timestamp, and the non-space characters directly before and after
+    /// `word`.
     pub(super) fn look(&self, word: &str) -> (bool, Option<char>, Option<char>) {
         let at = offset(self.text, word);
         let sign = |it: Option<char>| it.filter(|it| !it.is_whitespace());
@@ -296,25 +301,25 @@ impl<'a> Line<'a> {
         (self.fields.iter().any(|(name, _)| name == TIME), before, after)
     }
 
-    /// Where it says that something is sent or received.
+    /// Returns the index of the first word that means "send" or "receive".
     pub(super) fn verb(&self) -> Option<usize> {
         self.words.iter().position(|word| phrase::verb(&word.to_lowercase()).is_some())
     }
 
-    /// The text of the first field with such a name.
+    /// Returns the string value of the first field whose name satisfies `is_it`.
     pub(super) fn field(&self, is_it: impl Fn(&str) -> bool) -> Option<&str> {
         self.fields.iter().find(|(name, _)| is_it(name))?.1.as_str()
     }
 
-    /// Who else takes part, as far as it says so.
+    /// Iterates over the senders and receivers that the line names.
     pub(super) fn peers(&self) -> impl Iterator<Item = &str> {
         let fields = self.fields.iter().filter(|(name, _)| rows::names_peer(name));
         let told = phrase::told(&self.words, |_| false).and_then(|told| told.peer());
         fields.filter_map(|(_, value)| value.as_str()).chain(told)
     }
 
-    /// Names a message of MPI: those from one rank to another with one tag arrive in the order in which they were sent (MPI
-    /// standard, 3.5). `counts` has how many were sent and received before.
+    /// Builds an ID for an MPI message from its ranks, tag and sequence number. Messages with the same ranks
+    /// and tag arrive in order (MPI standard, 3.5). `counts` tracks the sends and receives seen so far.
     pub(super) fn name_by_mpi(
         &self,
         rank: &str,
@@ -331,9 +336,9 @@ impl<'a> Line<'a> {
         Some(format!("{way} #{count}"))
     }
 
-    /// A reading of one word or two behind the host, or behind where the line comes from.
+    /// Extracts a one- or two-word timestamp that follows the host name or another line prefix.
     fn take_time(&mut self) {
-        /// Among how many words it is looked for.
+        /// Number of leading words searched for a timestamp.
         const FIRST: usize = 3;
         for at in 0..FIRST {
             let found = match self.words.get(at..).unwrap_or_default() {
@@ -348,7 +353,7 @@ impl<'a> Line<'a> {
     }
 }
 
-/// What stands behind the sign of a field, and how long it is.
+/// Parses the field value at the start of `text`. Returns the value and the number of bytes consumed.
 fn value(text: &str, is_list: bool) -> (Value, usize) {
     let quote = text.chars().next().filter(|it| matches!(it, '"' | '\''));
     if let Some(quote) = quote {
@@ -378,7 +383,7 @@ fn value(text: &str, is_list: bool) -> (Value, usize) {
     (listed(found), end)
 }
 
-/// One name, or a list of several.
+/// Splits text into IDs. Returns a JSON string if there is exactly one, and an array otherwise.
 pub(crate) fn listed(text: &str) -> Value {
     let names =
         text.split(|it: char| it.is_whitespace() || AROUND.contains(it)).filter(|name| !name.is_empty());

@@ -1,8 +1,10 @@
-//! Which word of a line names its host.
+//! Infers which word of a log line names the host.
 //!
-//! Each of the first words may. Right is the one by which most of what is received was sent before, by another host; of several
-//! that which stands before the verb, is numbered as hosts are, and is nearest to the verb: `[pool-3] Node - ann sends`. Where no
-//! line tells of messages, it is the one that others name, or else the first that differs. Must not know what follows from it.
+//! Each of the first few words is a candidate. The best one matches the most receives with sends by another
+//! host. Ties prefer a word that precedes the verb, then one that is numbered like a host, then the one
+//! nearest to the verb, as in `[pool-3] Node - ann sends`. If no line describes a message, the choice is the
+//! word that other lines refer to, or else the first word that varies. Must not depend on how the result is
+//! used.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,13 +13,14 @@ use crate::readers::guess::message_matching::{Letters, Sentence, form};
 use crate::readers::guess::rows;
 use crate::text::phrase;
 
-/// Among how many words the host is.
+/// Number of leading words that are candidates for the host name.
 const FIRST: usize = 6;
 
-/// By how many lines that tell of messages it is judged.
+/// Number of send and receive lines sampled to choose the host word.
 const LINES_TRIED: usize = 600;
 
-/// Which word names the host; `None` if lines tell it by saying who sends to whom.
+/// Returns the index of the word that names the host, or `None` if the host follows from each message's
+/// sender and receiver.
 pub(super) fn find(lines: &[Line<'_>], peers: &BTreeSet<String>) -> Option<usize> {
     let sample: Vec<&Line<'_>> =
         lines.iter().filter(|line| line.verb().is_some()).take(LINES_TRIED).collect();
@@ -41,7 +44,7 @@ pub(super) fn find(lines: &[Line<'_>], peers: &BTreeSet<String>) -> Option<usize
     }
 }
 
-/// What a line says if this word is its host.
+/// Converts a line to a `Sentence`, assuming that the word at index `at` names the host.
 pub(super) fn sentence<'a>(
     line: &'a Line<'_>,
     at: Option<usize>,
@@ -61,7 +64,7 @@ pub(super) fn sentence<'a>(
     let Some(at) = at.map(|at| own(line, at, peers)).filter(|&at| at < line.words.len()) else {
         return Sentence { host: "", words: line.words.clone(), fields };
     };
-    // Behind the verb stands whoever it is done to, but in `sent by ann` and `[SEND] ann`.
+    // A word after the verb is its object, except in `sent by ann` and `[SEND] ann`.
     let is_object = |verb: usize| {
         let is_by = || line.words[at - 1].eq_ignore_ascii_case("by");
         at == verb || at > verb && (verb, at) != (0, 1) && !is_by() || phrase::is_end(line.words[at])
@@ -77,7 +80,8 @@ pub(super) fn sentence<'a>(
     Sentence { host, words, fields }
 }
 
-/// Where a line names its host: mostly `at` the same place, but `leader (n1) sends` where others know n1.
+/// Returns the index of the host word in one line. This is usually `at`, but a known peer name takes
+/// precedence, such as `n1` in `leader (n1) sends`.
 pub(super) fn own(line: &Line<'_>, at: usize, peers: &BTreeSet<String>) -> usize {
     let is_peer = |word: &&str| peers.contains(*word);
     let known = || line.words[..line.verb().unwrap_or(line.words.len())].iter().position(is_peer);
@@ -87,7 +91,8 @@ pub(super) fn own(line: &Line<'_>, at: usize, peers: &BTreeSet<String>) -> usize
     }
 }
 
-/// The host that a word names, perhaps with its domain, port or process: `ann[812]`, `ann:8080`, `pod/ann/app`, `ann-1`.
+/// Returns the known peer that a word names, allowing for a domain, port or process ID, as in `ann[812]`,
+/// `ann:8080`, `pod/ann/app` or `ann-1`.
 pub(super) fn peer_in<'a>(word: &str, peers: &'a BTreeSet<String>) -> Option<&'a str> {
     let is_in = |peer: &&String| {
         let is_end = |it: Option<char>| it.is_none_or(|it| !it.is_alphanumeric());
@@ -104,7 +109,8 @@ pub(super) fn peer_in<'a>(word: &str, peers: &'a BTreeSet<String>) -> Option<&'a
     exact.or_else(|| peers.iter().filter(is_name).filter(is_in).max_by_key(|peer| peer.len())).map(|it| &**it)
 }
 
-/// Takes the numbers of lines from names of files: `node.go:33` and `node.go:39` are one place, which is no host.
+/// Strips line numbers from source locations, so that `node.go:33` and `node.go:39` are not mistaken for two
+/// hosts.
 pub(super) fn without_lines(lines: &mut [Line<'_>]) {
     for at in 0..FIRST {
         let mut files: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
@@ -119,7 +125,7 @@ pub(super) fn without_lines(lines: &mut [Line<'_>]) {
             for word in lines.iter_mut().filter_map(|line| line.words.get_mut(at)) {
                 *word = file(word).map_or(*word, |(name, _)| name);
             }
-            // What is the same everywhere says nothing of an event.
+            // A file name that is the same on every line carries no information.
             if let (1, Some(name)) = (files.len(), files.keys().next()) {
                 let is_it = |line: &&mut Line<'_>| line.words.get(at) == Some(name);
                 lines.iter_mut().filter(is_it).for_each(|line| _ = line.words.remove(at));
@@ -128,7 +134,8 @@ pub(super) fn without_lines(lines: &mut [Line<'_>]) {
     }
 }
 
-/// Puts verbs for signs that stand for them, where no line has one: `ann OUT m1`, `ben IN m1`.
+/// Replaces direction markers, as in `ann OUT m1` and `ben IN m1`, with "sends" and "receives". Does nothing
+/// if any line already has such a verb.
 pub(super) fn say_verbs(lines: &mut [Line<'_>]) {
     const SIGNS: [[&str; 2]; 3] = [["out", "in"], ["s", "r"], ["snd", "rcv"]];
     if lines.iter().any(|line| line.verb().is_some()) {
@@ -147,10 +154,10 @@ pub(super) fn say_verbs(lines: &mut [Line<'_>]) {
     }
 }
 
-/// A name and the number behind it.
+/// Splits a source location such as `node.go:33` into the file name and line number.
 fn file(word: &str) -> Option<(&str, &str)> {
     let (name, number) = word.rsplit_once(':')?;
-    // `localhost:5000` and `10.0.0.1:5000` are no files.
+    // `localhost:5000` and `10.0.0.1:5000` are not files.
     let is_machine = name == "localhost" || name.bytes().all(|it| it == b'.' || it.is_ascii_digit());
     (!name.is_empty() && !is_machine && !number.is_empty() && number.bytes().all(|it| it.is_ascii_digit()))
         .then_some((name, number))
@@ -160,7 +167,8 @@ fn column<'a>(lines: &[&Line<'a>], at: usize) -> Vec<&'a str> {
     lines.iter().filter_map(|line| line.words.get(at).copied()).collect()
 }
 
-/// Whether words are numbered alike, as hosts are: `S1`, `S2`. So are the threads of a pool.
+/// Returns whether the words differ only in their numbers, like the hosts `S1` and `S2`. Thread names are
+/// excluded.
 fn is_numbered(words: &[&str]) -> bool {
     let forms: BTreeSet<String> = words.iter().map(|word| form(word)).collect();
     let is_name = |form: &String| {
@@ -171,9 +179,10 @@ fn is_numbered(words: &[&str]) -> bool {
     forms.len() == 1 && forms.iter().all(is_name)
 }
 
-/// The one that others send to or receive from; else the first that is not the same everywhere.
+/// Chooses the host word when no messages can be matched: the word that other lines name as a sender or
+/// receiver, or else the first word that varies.
 fn without_messages(lines: &[Line<'_>], peers: &BTreeSet<String>) -> usize {
-    // Whom a line names as the other side is not its own host.
+    // The peer that a line names is not the line's own host.
     let others: Vec<Option<&str>> =
         lines.iter().map(|line| phrase::told(&line.words, |_| false)?.peer()).collect();
     let fits = |at: &usize| {
@@ -187,15 +196,15 @@ fn without_messages(lines: &[Line<'_>], peers: &BTreeSet<String>) -> usize {
     let differs = |at: &usize| {
         lines.iter().any(|line| line.words.get(*at) != lines.first().and_then(|it| it.words.get(*at)))
     };
-    // Hosts come again.
+    // Host names repeat.
     let come_again = |at: &usize| {
         let words = column(&lines.iter().collect::<Vec<_>>(), *at);
         let names = words.iter().collect::<BTreeSet<_>>().len();
         words.len() == lines.len() && (2..words.len()).contains(&names) && is_numbered(&words)
     };
-    // What is sent stands behind the word for it, and its host before.
+    // The host comes before the verb, and the message after it.
     let before = lines.iter().filter_map(Line::verb).min().filter(|&at| at > 0).unwrap_or(FIRST).min(FIRST);
-    // `3 P2 sends`: a number is no host beside a word, unless another says what it counts.
+    // In `3 P2 sends`, prefer the word to the bare number, unless a label such as `node` precedes the number.
     let is_count = |at: &usize| {
         let is_number = |line: &Line<'_>| line.words.get(*at).is_none_or(|word| word.parse::<u64>().is_ok());
         let is_named = at

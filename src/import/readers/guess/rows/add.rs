@@ -1,4 +1,4 @@
-//! An event as an object tells it, added to a log with its clock or with what it names.
+//! Adds a parsed event object to a log, with either its vector clock or its ID references.
 
 use std::borrow::Cow;
 
@@ -12,11 +12,11 @@ use crate::readers::spans::{self, Part, Reference, Relation, Span, whole};
 use crate::text::members::{each_element, each_member, scalar, string};
 use crate::text::{clock, phrase};
 
-/// The doubt about a span whose end cannot be worked out.
+/// The warning for a span whose end time cannot be computed.
 const NO_UNIT: &str = "the duration cannot be added to the time, since their units are not known to agree, so such spans have no \
                        end; write the end as `end_time`";
 
-/// Whether a text says that something is sent or received.
+/// Returns whether the text contains a word for sending or receiving.
 fn says_verb(text: &str) -> bool {
     verb(text).is_some() || phrase::words(text).any(|word| phrase::verb(&word.to_lowercase()).is_some())
 }
@@ -33,7 +33,8 @@ impl<'a> Row<'a> {
         }
     }
 
-    /// The same where nothing names the host, which the clocks may tell.
+    /// Adds an event that has a vector clock but no host field. Its host may be inferred from the clocks
+    /// later.
     pub(super) fn add_by_clock_alone(&self, log: &mut Log, line: u32) -> Result<(), BadLog> {
         if self.has_vector() && self.likely_host().is_none() {
             return self.add_clock_of("?", log, line);
@@ -62,7 +63,8 @@ impl<'a> Row<'a> {
         }
     }
 
-    /// Adds both ends of a message, where a row tells of one: `from,to,sent_at,received_at`.
+    /// Adds a send and a receive if the row describes a whole message (`from,to,sent_at,received_at`).
+    /// Returns whether it does.
     fn add_trip(&self, log: &mut Log, line: u32) -> Result<bool, BadLog> {
         let ends = self.text(Role::From).zip(self.text(Role::To));
         let times = self.time(Role::Time).zip(self.time(Role::End));
@@ -80,7 +82,7 @@ impl<'a> Row<'a> {
         Ok(true)
     }
 
-    /// Adds an event that names others or messages.
+    /// Adds an event that refers to its causes or messages by ID.
     pub(super) fn add_by_names(&self, log: &mut Log, line: u32) -> Result<(), BadLog> {
         if self.add_trip(log, line)? {
             return Ok(());
@@ -95,13 +97,13 @@ impl<'a> Row<'a> {
             Some(segment) => Cow::Owned(format!("{segment}/{id}")),
             None => id,
         };
-        // pandas writes all whole numbers of a column with a point where one is missing.
+        // pandas writes the integers of a column as floats if any value is missing.
         let whole = |id: Cow<'a, str>| match id {
             Cow::Borrowed(id) => Cow::Borrowed(whole(id)),
             Cow::Owned(id) => Cow::Owned(id),
         };
         let id = self.text(Role::Id).map(whole).map(in_segment).unwrap_or_default();
-        // The first span may name the trace itself as its parent.
+        // The root span may give the trace ID as its parent.
         let is_span = |id: &Cow<'_, str>| *id != NO_SPAN && *id != trace;
         let parents = self.all(Role::Causes).into_iter().filter(is_span).map(whole).map(in_segment);
         let causes: Vec<_> = parents.map(|id| (Relation::ChildOf, id)).chain(self.references()).collect();
@@ -164,7 +166,7 @@ impl<'a> Row<'a> {
         Ok(())
     }
 
-    /// The spans that it refers to besides its parent, and how.
+    /// Returns the relation and ID of each span that this one references, apart from its parent field.
     fn references(&self) -> Vec<(Relation, Cow<'a, str>)> {
         let Some((rank, value)) = self.roles[Role::References as usize] else { return Vec::new() };
         let mut found = Vec::new();
@@ -187,7 +189,8 @@ impl<'a> Row<'a> {
         self.raw(role).map(|value| Self::names_in(value, role)).unwrap_or_default()
     }
 
-    /// All names that a value holds: one, a list, or a list of objects with an id each.
+    /// Extracts the IDs from a JSON value: a single ID, an array of IDs, or an array of objects with an ID
+    /// each.
     fn names_in(value: &'a str, role: Role) -> Vec<Cow<'a, str>> {
         let one = |value: &'a str| match value.as_bytes().first() {
             Some(b'{') => {
@@ -211,7 +214,7 @@ impl<'a> Row<'a> {
         };
         if !value.starts_with('[') {
             let text = one(value);
-            // `e1 e2`: names of events have no blanks.
+            // Split lists such as `e1 e2`, since event IDs contain no spaces.
             return match &text {
                 Some(Cow::Borrowed(text)) if role == Role::Causes => {
                     text.split([' ', ',', ';']).filter(|name| !name.is_empty()).map(Cow::Borrowed).collect()
@@ -227,7 +230,7 @@ impl<'a> Row<'a> {
         found
     }
 
-    /// The names of its fields, as far as they fit into a sentence.
+    /// Returns up to `MAX_NAMED` of the object's field names, for a diagnostic.
     fn names(&self) -> Vec<Cow<'a, str>> {
         let mut names = Vec::new();
         let _all = each_member(self.object, |name, _| {
@@ -239,7 +242,8 @@ impl<'a> Row<'a> {
         names
     }
 
-    /// The field that may name the host under a name that is not known: what it says stands in the clock.
+    /// Returns an unrecognised field that probably names the host, because its value appears in the vector
+    /// clock.
     fn likely_host(&self) -> Option<&str> {
         let clock = self.raw(Role::Clock)?;
         let is_in_clock =
@@ -247,7 +251,7 @@ impl<'a> Row<'a> {
         self.notes.iter().find(is_in_clock).map(|(name, _)| &**name)
     }
 
-    /// Which field is missing, and how it is named.
+    /// Returns a diagnostic that explains which required field is missing and how to specify it.
     fn missing(&self) -> String {
         let clock = self.raw(Role::Clock).filter(|_| self.has_vector());
         let mut names = self.names();

@@ -1,8 +1,8 @@
-//! Which field names the host of events that have vector clocks: the one under which the clocks fit.
+//! Chooses the host field of events with vector clocks, by testing which field makes the clocks consistent.
 //!
-//! The usual names are tried first. Processes on one machine share its name, and differ in a number or a name that elsewhere
-//! says something else. Where no usual name stands at all, nothing is guessed: the refusal says which field fits, and how to
-//! name it. Must not know how a clock is written.
+//! The usual field names are tried first. Processes on one machine share its host name, so they may differ
+//! only in a field that normally means something else. If there is no usual host field at all, nothing is
+//! guessed: the error suggests a field and explains how to specify it. Must not depend on the clock syntax.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -16,11 +16,12 @@ use super::{FILE, Names, Row};
 use crate::log::Log;
 use crate::text::members::{each_member, scalar};
 
-/// How many objects are looked at, and how many of their fields.
+/// Number of objects sampled to choose the host field. `FIELDS_TRIED` limits the candidate fields.
 const OBJECTS_TRIED: usize = 200;
 const FIELDS_TRIED: usize = 12;
 
-/// The fields with that of the host, if another than the usual one names it; and whether the clocks do not fit all the same.
+/// Returns `fields`, with the host field overridden if another one fits the clocks better, and whether most
+/// clocks are still inconsistent.
 pub(super) fn fields<'a, 'f>(
     objects: impl Iterator<Item = (u32, &'a str)>,
     fields: &'f Fields,
@@ -28,8 +29,8 @@ pub(super) fn fields<'a, 'f>(
     let mut sample: Vec<(u32, &str)> = objects.take(OBJECTS_TRIED + 1).collect();
     let is_part = sample.len() > OBJECTS_TRIED;
     sample.truncate(OBJECTS_TRIED);
-    // What is not read or does not fit, and what is missing; whether they are no clocks of these hosts,
-    // and whether they name them.
+    // Returns the cost `[unparsed or faulty events, gaps]`, whether most clocks are inconsistent, and whether
+    // the clocks name these hosts.
     let judge = |fields: &Fields| {
         let mut logs =
             read_by(sample.iter().copied(), &mut Names::of(fields), Row::add_by_clock).unwrap_or_default();
@@ -38,7 +39,7 @@ pub(super) fn fields<'a, 'f>(
             let own = (0_u32..).zip(&log.events).filter(|(event, logged)| log.count(*event, logged.host) > 0);
             log.hosts.all_numbered().is_empty() && own.count() * 2 > log.events.len()
         };
-        // Before the clocks are judged, which gives each its own host.
+        // Compute this before `Fit::of`, which reassigns clock entries to hosts.
         let is_named = logs.iter().any(named);
         let fits: Vec<Fit> = logs.iter_mut().map(|log| Fit::of(log, is_part)).collect();
         let sum = |of: fn(&Fit) -> usize| fits.iter().map(of).sum::<usize>();
@@ -76,7 +77,7 @@ pub(super) fn fields<'a, 'f>(
     }
 }
 
-/// Logs whose clocks alone tell whose events are, if they do.
+/// Infers every event's host from the vector clocks alone, or returns `None` if that is not possible.
 pub(super) fn by_clocks(mut logs: Vec<Log>) -> Option<Vec<Log>> {
     for log in logs.iter_mut().filter(|log| !log.events.is_empty()) {
         fit::name_owners(log, &BTreeMap::new())?;

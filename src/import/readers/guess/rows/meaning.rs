@@ -1,4 +1,4 @@
-//! Which fields of an event's object hold what, as far as their names and their places tell.
+//! Infers the role of each field in an event object from its name and nesting.
 
 use lightcone_formats::Fields;
 
@@ -6,30 +6,30 @@ use super::MAX_DEPTH;
 use super::names::{DEPTH_RANK, LETTERS, OWN_NAMES, OWNERS, Role, SPAN, SPAN_NAMES, USUAL, WRAPPERS, plain};
 use crate::text::time_column::Style;
 
-/// What a field means.
+/// The possible interpretations of a field in an event object.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Meaning {
-    /// The roles that it may have, and how likely each is: the lower the better.
+    /// The field's candidate roles, each with a rank. A lower rank is more likely.
     pub(super) roles: Vec<(Role, usize)>,
-    /// What stands before the names of its own fields, if it is an object that is looked into.
+    /// The prefix for the names of nested fields, or `None` if this field's contents are not searched.
     pub(super) inside: Option<String>,
 }
 
-/// Which fields hold what.
+/// Maps field names to roles such as host or clock, and caches the results.
 #[derive(Clone, Debug)]
 pub(crate) struct Names<'a> {
     given: [(Role, Option<&'a str>); 7],
-    /// What was found out about fields, in the order in which they came first: they mostly come in one order.
+    /// Cached meanings by field path, in order of first appearance, since objects usually repeat that order.
     pub(super) known: Vec<(String, Meaning)>,
     next: usize,
-    /// Which of the given fields an object has had.
+    /// For each user-specified field, whether any object has contained it.
     is_seen: [bool; 7],
-    /// How times are spelt.
+    /// The timestamp format used in the log.
     pub(super) style: Style,
 }
 
 impl<'a> Names<'a> {
-    /// The names that were given, and for others those that are usual.
+    /// Creates a mapping from the user-specified fields, with the usual names for all other roles.
     pub(crate) fn of(fields: &'a Fields) -> Self {
         let given = [
             (Role::Host, fields.host.as_deref()),
@@ -47,7 +47,7 @@ impl<'a> Names<'a> {
         self.given.iter().any(|(role, given)| *role == Role::Host && given.is_some())
     }
 
-    /// The fields that were given and that no object has had.
+    /// Returns the user-specified field names that no object has contained.
     pub(super) fn unseen(&self) -> impl Iterator<Item = &'a str> {
         self.given
             .into_iter()
@@ -55,7 +55,8 @@ impl<'a> Names<'a> {
             .filter_map(|((_, given), is_seen)| given.filter(|_| !is_seen))
     }
 
-    /// What the field of this path means; `before` is what stands before its name if it lies in an object.
+    /// Looks up or infers the meaning of the field at `path`, and returns its index in `known`. `before` is
+    /// the name prefix from the enclosing object.
     pub(super) fn meaning(&mut self, path: &str, name: &str, before: &str) -> usize {
         let is_it = |place: usize| self.known.get(place).is_some_and(|(known, _)| known == path);
         let place = match is_it(self.next) {
@@ -67,7 +68,7 @@ impl<'a> Names<'a> {
             for ((_, given), is_seen) in self.given.iter().zip(&mut self.is_seen) {
                 *is_seen |= *given == Some(path);
             }
-            // Keys that are data, such as those of a map, are no names of fields.
+            // Bound the cache, since keys may be arbitrary data, as in a map.
             self.known.truncate(MAX_KNOWN);
             self.known.push((path.to_owned(), meaning));
             self.known.len() - 1
@@ -79,7 +80,7 @@ impl<'a> Names<'a> {
     fn find(&self, path: &str, name: &str, before: &str) -> Meaning {
         let own = plain(name);
         let short = format!("{before}{own}");
-        // A name may have points of its own.
+        // The name itself may contain dots.
         let depth = path.strip_suffix(name).unwrap_or_default().matches('.').count();
         let mut roles = Vec::new();
         for (role, usual) in USUAL {
@@ -93,10 +94,10 @@ impl<'a> Names<'a> {
             let is_it = |known: &&str| {
                 *known == short || of_span && *known == own || LETTERS.contains(&before) && of_letter(known)
             };
-            // What is a message's name wherever it lies is likelier one than a text at the top.
+            // A dedicated message ID field at any depth outranks a top-level field that may hold text.
             let rank_of = |rank: usize| match role {
                 Role::Message if rank >= OWN_NAMES => rank + DEPTH_RANK * (depth + MAX_DEPTH),
-                // A record may have an id around that of its span.
+                // A nested span ID outranks the `id` of the enclosing record.
                 Role::Id if rank < SPAN_NAMES => rank,
                 _ => rank + DEPTH_RANK * depth,
             };
@@ -120,5 +121,5 @@ impl<'a> Names<'a> {
     }
 }
 
-/// How many fields are known by name.
+/// Maximum number of field paths whose meaning is cached.
 const MAX_KNOWN: usize = 200;

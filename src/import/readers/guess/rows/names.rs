@@ -1,8 +1,8 @@
-//! What the fields of an event are called here and there, and which of them an object's field is.
+//! The field names that logging tools use for each part of an event, and predicates that classify a name.
 //!
-//! Must not know what their values say.
+//! Must not depend on field values.
 
-/// What a field may hold.
+/// The role of a field in an event object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Role {
     Host,
@@ -10,42 +10,42 @@ pub(crate) enum Role {
     Event,
     Time,
     Execution,
-    /// Lamport's clock: a number.
+    /// A Lamport clock value.
     Lamport,
-    /// The event's own name, and the trace within which it is one.
+    /// The event's own ID, which is unique within its `Trace`.
     Id,
     Trace,
-    /// Names of events that caused it.
+    /// The IDs of the event's causes.
     Causes,
-    /// The name of a message, and whether it is sent or received.
+    /// A message ID. The `Verb` field says whether the message is sent or received.
     Message,
     Verb,
-    /// Names of messages that are sent or received.
+    /// The IDs of the messages that the event sends.
     Sends,
     Receives,
     From,
     To,
-    /// When a span ends, or how long it lasts, and its part in a call.
+    /// A span's end time. `Duration` is its length, and `Part` its kind, such as client or server.
     End,
     Duration,
     Part,
-    /// More names of events that caused it.
+    /// References to further causes, such as span links.
     References,
-    /// A piece of work whose spans are numbered from 0 on.
+    /// The ID of a trace segment, within which spans are numbered from 0.
     Segment,
-    /// Where a message stands among those that went one way.
+    /// A Kafka topic. With `Partition` and `Offset`, it identifies a message.
     Topic,
     Partition,
     Offset,
-    /// Which of several instances of a host it is, and which process there.
+    /// The instance of a host that has several. `Pid` identifies the process on it.
     Instance,
     Pid,
 }
 
-/// How many roles there are.
+/// Number of `Role` variants.
 pub(super) const ROLES: usize = Role::Pid as usize + 1;
 
-/// The names that are looked for where none is given, the likeliest first; in small letters and without signs.
+/// The default field names for each role, most likely first, in lower case and without punctuation.
 pub(super) const USUAL: [(Role, &[&str]); ROLES] = [
     (
         Role::Host,
@@ -93,7 +93,7 @@ pub(super) const USUAL: [(Role, &[&str]); ROLES] = [
             "pid",
             "cloudrolename",
             "svc",
-            // Where events are stored, what they happen to takes the place of a host.
+            // In an event store, the stream or aggregate acts as the host.
             "stream",
             "streamid",
             "streamname",
@@ -312,26 +312,28 @@ pub(super) const USUAL: [(Role, &[&str]); ROLES] = [
     (Role::Pid, &["pid"]),
 ];
 
-/// How much less likely a field is meant for each object that it lies in.
+/// The rank penalty for each level of nesting, so that shallower fields are preferred.
 pub(super) const DEPTH_RANK: usize = 100;
 
-/// How many of the names of [`Role::Id`] are those of an event or a span alone.
+/// Number of leading default names for [`Role::Id`] that unambiguously denote an event or span ID.
 pub(super) const SPAN_NAMES: usize = 3;
 
-/// How many of the names of [`Role::Message`] are those of a name alone; others may hold its text.
+/// Number of leading default names for [`Role::Message`] that can only denote an ID. Later ones may hold
+/// message text.
 pub(super) const OWN_NAMES: usize = 6;
 
-/// Which names of [`Role::Message`] may be those of more than a message, such as a whole order: where an event names its
-/// cause, they are.
+/// Indices of the default names for [`Role::Message`] that may cover several messages, such as
+/// `correlationid`. They are not treated as message IDs if the event names its cause.
 pub(super) const SHARED: [usize; 9] = [6, 7, 10, 11, 12, 13, 14, 15, 16];
 
-/// Which name of [`Role::References`] is that of OpenTelemetry's links.
+/// The index of OpenTelemetry's `links` among the default names for [`Role::References`].
 pub(super) const LINKS: usize = 2;
 
-/// Which names of [`Role::From`] may say where an event happened: `source` and `origin`.
+/// The indices of `source` and `origin` among the default names for [`Role::From`]. These may name the
+/// event's host.
 pub(super) const FROM_PLACES: [usize; 2] = [2, 5];
 
-/// Objects that merely wrap the fields of an event.
+/// Keys of nested objects that only wrap the fields of an event.
 pub(super) const WRAPPERS: [&str; 19] = [
     "contextmap",
     "mdc",
@@ -354,7 +356,8 @@ pub(super) const WRAPPERS: [&str; 19] = [
     "tags",
 ];
 
-/// Objects whose own fields are meant where their name and that of the field are one: `host.name`.
+/// Keys of nested objects whose fields are matched with the key as a prefix, so that `host.name` matches
+/// `hostname`.
 pub(super) const OWNERS: [&str; 16] = [
     "rpc",
     "message",
@@ -374,74 +377,75 @@ pub(super) const OWNERS: [&str; 16] = [
     "span",
 ];
 
-/// Within this object a name that says where something happened is that of a host as well: `span.node`.
+/// The key of the nested object in which host fields are also recognised, as in `span.node`.
 pub(super) const SPAN: &str = "span";
 
-/// Objects that are messages, whose own fields are those of the event: `rpc.to`.
+/// Keys of nested message objects, whose ID, sender and receiver apply to the event, as in `rpc.to`.
 pub(super) const LETTERS: [&str; 4] = ["rpc", "message", "msg", "packet"];
 
-/// A name in small letters and without signs: `vectorClock`, `vector_clock` and `Vector-Clock` are the same.
+/// Normalises a name to lower case without punctuation, so `vectorClock`, `vector_clock` and `Vector-Clock`
+/// are equal.
 pub(super) fn plain(name: &str) -> String {
     name.chars().filter(|it| it.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
 
-/// Whether a field of this name says which message an event sends or receives, or what caused it.
+/// Returns whether a field name denotes an event's causes, or a message that it sends or receives.
 pub(crate) fn names_causes(field: &str) -> bool {
     let roles = [Role::Causes, Role::Message, Role::Sends, Role::Receives];
     field != "id" && names_role(field, &roles)
 }
 
-/// Whether a field of this name says where an event happened.
+/// Returns whether a field name denotes the event's host.
 pub(crate) fn names_host(field: &str) -> bool {
     names_role(field, &[Role::Host])
 }
 
-/// Whether a field of this name is the event's own name.
+/// Returns whether a field name denotes the event's own ID.
 pub(crate) fn names_event(field: &str) -> bool {
     names_role(field, &[Role::Id])
 }
 
-/// Whether a field of this name holds a vector clock.
+/// Returns whether a field name denotes a vector clock.
 pub(crate) fn names_clock(field: &str) -> bool {
     names_role(field, &[Role::Clock])
 }
 
-/// Whether a field of this name may hold several names.
+/// Returns whether a field with this name may hold a list of IDs.
 pub(crate) fn names_several(field: &str) -> bool {
     names_role(field, &[Role::Causes, Role::Sends, Role::Receives])
 }
 
-/// Whether a field of this name says who sent or received.
+/// Returns whether a field name denotes a sender or receiver.
 pub(crate) fn names_peer(field: &str) -> bool {
     names_role(field, &[Role::From, Role::To])
 }
 
-/// Whether a field of this name holds the events that caused it.
+/// Returns whether a field name denotes the event's causes.
 pub(crate) fn names_parents(field: &str) -> bool {
     names_role(field, &[Role::Causes])
 }
 
-/// Whether a field of this name says which part of which trace an event is.
+/// Returns whether a field name denotes a span, trace or parent ID.
 pub(crate) fn names_span(field: &str) -> bool {
     ["spanid", "traceid", "parentid"].contains(&&*plain(field))
 }
 
-/// Whether a field of this name holds a clock that may be a number alone.
+/// Returns whether a field name denotes a logical clock, which may be a single number.
 pub(crate) fn names_count(field: &str) -> bool {
     names_role(field, &[Role::Clock, Role::Lamport])
 }
 
-/// Whether a field of this name says who sent.
+/// Returns whether a field name denotes a message's sender.
 pub(crate) fn names_sender(field: &str) -> bool {
     names_role(field, &[Role::From])
 }
 
-/// Whether a field of this name is that of a message or an event.
+/// Returns whether a field name may denote a message ID.
 pub(crate) fn names_message(field: &str) -> bool {
     names_role(field, &[Role::Message])
 }
 
-/// Whether fields are called so, whatever they hold.
+/// Returns whether a field name is a default name for any role.
 pub(crate) fn is_usual(field: &str) -> bool {
     names_role(field, &USUAL.map(|(role, _)| role))
 }
@@ -451,7 +455,7 @@ fn names_role(field: &str, roles: &[Role]) -> bool {
     USUAL.iter().any(|(role, names)| roles.contains(role) && names.contains(&&*plain))
 }
 
-/// Whether fields of these names tell of both ends of a message: from whom to whom, and when.
+/// Returns whether the fields describe a whole message: its sender, receiver, send time and receive time.
 pub(crate) fn name_trip(fields: &[String]) -> bool {
     let ends = [Role::From, Role::To, Role::Time, Role::End];
     ends.into_iter().all(|role| fields.iter().any(|field| names_role(field, &[role])))
