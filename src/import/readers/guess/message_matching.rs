@@ -243,7 +243,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_are_those_that_tie_what_is_sent_to_what_is_received() {
+    fn message_names_are_chosen_to_match_sends_with_receives() {
         let own = |log: &[(&'static str, &'static str)]| {
             let sentence = |&(host, text): &(&'static str, &'static str)| Sentence {
                 host,
