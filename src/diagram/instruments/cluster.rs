@@ -1,7 +1,9 @@
-//! The instrument `cluster`: the large world's discs, pipes and messages, seated for a protocol and with its state beside them.
+//! The `cluster` instrument. It draws nodes as discs and links as pipes, like the large World view, but
+//! arranges them for a protocol and shows the protocol's state beside them.
 //!
-//! The rows of the cards choose the protocol: a log means Raft, a command its election alone, and a decision two-phase
-//! commit. With `seats` the lesson says what to show.
+//! The card rows determine the protocol: a log means Raft, a term and a command mean Raft's election alone,
+//! and a tally of yes votes means two-phase commit. With the option `seats`, the lesson specifies what to
+//! show.
 
 mod board;
 mod chip;

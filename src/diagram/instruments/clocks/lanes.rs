@@ -1,4 +1,5 @@
-//! The rulers on true time, with the named events, the news between them, and what the options add.
+//! Draws the clock rulers along true time, with the compared events, the messages between them and any
+//! optional extras.
 
 use lightcone_engine::base::{EventId, MessageId, NodeId};
 use lightcone_words::say;
@@ -12,19 +13,19 @@ use super::{bound, device, grips, news, order, people};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::Tone;
 
-/// A duration that a wall clock gives is wrong if it is off by more than this part.
+/// Maximum relative error of a wall-clock duration before it is marked as wrong.
 const TOLERANCE: f64 = 0.05;
 
 struct Lanes<'a> {
     input: &'a Input<'a>,
     scale: Scale,
     rulers: Vec<Ruler>,
-    /// Each ruler's monotonic one, if they are shown.
+    /// The ruler of each node's monotonic clock; empty if monotonic clocks are not shown.
     monotonic: Vec<Ruler>,
     marks: Vec<Mark>,
-    /// From where to where the rulers have room.
+    /// The top and bottom y coordinates of the area for the rulers.
     heights: (f64, f64),
-    /// How far above its ruler an event's label is.
+    /// The distance in pixels between an event's label and its ruler.
     lift: f64,
 }
 
@@ -67,7 +68,7 @@ pub(super) fn draw(input: &Input<'_>, settings: &Settings) -> Instrument {
 impl<'a> Lanes<'a> {
     fn new(input: &'a Input<'a>, settings: &Settings, scale: Scale, (top, bottom): (f64, f64)) -> Self {
         let has_monotonic = input.spec.option("monotonic").is_some();
-        // A single ruler leaves room above it for the node that it talks to.
+        // A single ruler leaves space above it for the node that it communicates with.
         let first = if settings.nodes.len() == 1 { top + (bottom - top) * 0.24 } else { top };
         let slot = (bottom - first) / settings.nodes.len() as f64;
         let height = (slot * if has_monotonic { 0.18 } else { 0.25 }).clamp(26.0, 84.0);
@@ -94,7 +95,7 @@ impl<'a> Lanes<'a> {
         Self { input, scale, rulers, monotonic, marks, heights: (top, bottom), lift }
     }
 
-    /// Moves two rulers apart, with their events on the outer edges.
+    /// Moves two rulers to the top and bottom of the area, with their events on the outer edges.
     fn part_rulers(&mut self) {
         let ([upper, lower], (top, bottom)) = (&mut self.rulers[..], self.heights) else { return };
         self.lift = self.lift.min(54.0);
@@ -127,7 +128,8 @@ impl<'a> Lanes<'a> {
         pen.text(at, &text, scale.either(Font::Body, Font::Small), Tone::Dim, Anchor::Start);
     }
 
-    /// Above a single ruler, the lane of the node that its first event sends to, and the messages of its events.
+    /// Draws the lane of the peer node above a single ruler, with the messages between them. The peer is the
+    /// receiver of the first event's message.
     fn draw_partner(&self, pen: &mut Pen) -> Option<()> {
         let (trace, scale, [ruler]) = (self.input.trace(), &self.scale, &self.rulers[..]) else {
             return None;
@@ -139,7 +141,7 @@ impl<'a> Lanes<'a> {
         pen.line(Point::new(scale.left, y), Point::new(scale.right, y), Style::line(Tone::Lane, 2.0));
         let area = Rect::new(scale.left, y, 0.0, 0.0);
         Ruler::new(trace, partner, area).draw_name(pen, self.input, y - 12.0);
-        // A reply has no mark until it arrives.
+        // A reply has no marked event until it arrives.
         let request = trace.message(self.marks.first()?.event)?;
         let turn = trace.first_arrival(request).map(|arrival| trace.turn_of(arrival));
         let is_reply = |message: &MessageId| {
@@ -176,7 +178,7 @@ impl<'a> Lanes<'a> {
         ruler.draw_tape(pen, scale);
         self.draw_danger(pen, lane);
         let mut busy = own.last().map_or((0.0, 0.0), |mark| {
-            // A low label reaches into the row of the grips.
+            // A label close to the ruler extends into the row of drag handles.
             let words = if self.lift < 46.0 { self.event_font().width(&mark.label) } else { 0.0 };
             let half = (words / 2.0 + 12.0).clamp(24.0, 70.0);
             (scale.x(mark.at) - half, scale.x(mark.at) + half)
@@ -184,13 +186,13 @@ impl<'a> Lanes<'a> {
         for mark in &own {
             bound::draw_band(pen, self.input, (scale, ruler), mark);
         }
-        // Only the first event's wait bears on the order.
+        // Only the first event's commit wait affects the ordering.
         let first = self.marks.first().filter(|mark| mark.lane == lane);
         let wait = first.and_then(|mark| bound::draw_wait(pen, self.input, (scale, ruler), mark));
         busy.1 = wait.as_ref().map_or(busy.1, |(end, _)| busy.1.max(end + 6.0));
         let stamp = |mark: &&Mark| {
             (mark.is_stamped() || mark.outcome == Outcome::Open).then_some(())?;
-            // A stamp that is not the reading stands where the ruler reads as much.
+            // A timestamp that differs from the clock reading is drawn where the ruler shows that value.
             let wall = mark.stamp.map_or(mark.reading, |(wall, _)| wall);
             let is_reading = wall.abs_diff(mark.reading) < 1_000;
             let at = if is_reading { mark.at } else { ruler.reaches((mark.at, scale.to), wall) };
@@ -208,7 +210,8 @@ impl<'a> Lanes<'a> {
         handles
     }
 
-    /// The true time at which a ruler's error is told.
+    /// Returns the true time at which a clock's error is reported: the lane's first event, or else the
+    /// current time.
     fn instant(&self, lane: usize) -> f64 {
         let now = (self.input.now().0 as f64).clamp(self.scale.from, self.scale.to);
         self.marks.iter().find(|mark| mark.lane == lane).map_or(now, |mark| mark.at)
@@ -235,7 +238,8 @@ impl<'a> Lanes<'a> {
         dot(pen, foot, mark.tone);
     }
 
-    /// An arrow from an event to its stamp, where a hybrid clock has raised that above the reading.
+    /// Draws an arrow from an event to its timestamp, if a hybrid clock raised the timestamp above the clock
+    /// reading.
     fn draw_raise(&self, pen: &mut Pen, mark: &Mark) {
         let (scale, ruler, Some((wall, 1..))) = (&self.scale, &self.rulers[mark.lane], mark.stamp) else {
             return;
@@ -250,7 +254,8 @@ impl<'a> Lanes<'a> {
         remark(pen, scale, middle, &text, scale.either(Font::Title, Font::Bold), mark.tone);
     }
 
-    /// Hatches where the later write's ruler, after the first write, still reads less than that one's stamp.
+    /// Hatches the interval after the first write in which the second writer's clock still reads less than
+    /// the first write's timestamp.
     fn draw_danger(&self, pen: &mut Pen, lane: usize) {
         let (scale, ruler, [first, second]) = (&self.scale, &self.rulers[lane], &self.marks[..]) else {
             return;
@@ -277,7 +282,7 @@ impl<'a> Lanes<'a> {
         brace(pen, scale, area, &text, if is_lost { Tone::Lost } else { Tone::Dim });
     }
 
-    /// The monotonic ruler, and the time between two events of one node by each of its clocks.
+    /// Draws a node's monotonic ruler, and the time between its two events as measured by each of its clocks.
     fn draw_durations(&self, pen: &mut Pen, lane: usize, own: &[&Mark]) {
         let (scale, monotonic) = (&self.scale, self.monotonic.get(lane));
         if let Some(ruler) = monotonic {
@@ -315,14 +320,15 @@ impl<'a> Lanes<'a> {
             let (trace, font) = (self.input.trace(), scale.either(Font::Huge, Font::Title));
             let text = trace.spoken_label(event);
             let at = Point::new(stretch(&self.rulers[lane]).middle().x, self.rulers[lane].area.y - self.lift);
-            // A phone has no room for it between the arrows.
+            // The phone layout has no space for the result between the arrows.
             let at = Point::new(at.x, scale.either(at.y, self.heights.0 + 16.0));
             pen.class("result");
             remark(pen, scale, at, &text, font, if text.contains('−') { Tone::Lost } else { Tone::Ink });
         }
     }
 
-    /// The event in which the program notes what it has measured, in the turn of the second mark.
+    /// Returns the event in which the program reports its measurement, in the same turn as the second
+    /// compared event.
     fn result(&self) -> Option<EventId> {
         let (trace, word, second) =
             (self.input.trace(), self.input.spec.option("result")?, self.marks.get(1)?);

@@ -1,4 +1,5 @@
-//! The two events that the instrument compares, with their stamps and what became of them; and the flight of a message.
+//! Finds the two events that the `clocks` instrument compares, with their timestamps and outcomes. Also draws
+//! messages in flight.
 
 use lightcone_analysis::Relation;
 use lightcone_engine::base::{EventId, MessageId, NodeId};
@@ -13,37 +14,39 @@ use crate::shape::{Point, Style};
 use crate::source::{QUEUED, flight_time};
 use crate::theme::Tone;
 
-/// What became of an event.
+/// The outcome of a compared event, such as whether its write was kept or lost.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Outcome {
     Open,
     Kept,
     Replaced,
     Lost,
-    /// It was carried out before the other event, or after it.
+    /// The command was executed, either before or after the other one.
     Ran {
         is_first: bool,
     },
 }
 
-/// A named event on a ruler.
+/// One of the compared events, shown on a clock ruler.
 pub(super) struct Mark {
     pub(super) event: EventId,
-    /// The place of its ruler.
+    /// The index of the event's ruler.
     pub(super) lane: usize,
     pub(super) at: f64,
     pub(super) label: String,
     pub(super) tone: Tone,
-    /// The wall clock at the event.
+    /// The wall-clock reading at the event, in nanoseconds.
     pub(super) reading: i64,
-    /// Its stamp, and the counter that a hybrid clock appends; `None` if the program gives it none.
+    /// The event's timestamp as `(wall-clock nanoseconds, hybrid clock counter)`, or `None` if the program
+    /// assigns none.
     pub(super) stamp: Option<(i64, u32)>,
-    /// With the option `vectors`, the vector that stands in the place of its stamp.
+    /// The vector clock shown instead of the timestamp if the option `vectors` is set.
     pub(super) vector: Option<String>,
     pub(super) outcome: Outcome,
-    /// Whether it came to harm by its stamp: it was lost, or ran before the earlier event.
+    /// Whether the event's timestamp caused a failure: the write was lost, or the command ran before the
+    /// earlier one.
     pub(super) is_harmed: bool,
-    /// Whether a reader of both values has chosen this one.
+    /// Whether a client that read both values chose this one.
     pub(super) is_picked: bool,
 }
 
@@ -75,7 +78,7 @@ impl Mark {
     }
 }
 
-/// The first two named events in sight that differ in their node or their name.
+/// Finds the first two visible events that match the instrument's fields and differ in node or name.
 pub(super) fn find(input: &Input<'_>, settings: &Settings, scale: &Scale) -> Vec<Mark> {
     let (trace, mut marks, mut seen) = (input.trace(), Vec::<Mark>::new(), Vec::new());
     for event in trace.events().filter(|&event| scale.contains(trace.at(event).0 as f64)) {
@@ -103,13 +106,16 @@ pub(super) fn find(input: &Input<'_>, settings: &Settings, scale: &Scale) -> Vec
     if !input.is_asking {
         judge(input, &mut marks);
     } else if let Some(first) = marks.get_mut(..1).filter(|_| input.spec.option("at").is_some()) {
-        // What a store holds before the second write is part of the question.
+        // The store's content before the second write is part of the question.
         judge(input, first);
     }
     marks
 }
 
-/// The reading, or with the option `stamp` the seconds that end this row. A row tells of the node's last event only.
+/// Returns an event's timestamp, which by default is its wall-clock reading.
+///
+/// With the option `stamp`, parses the seconds at the end of the named card row instead. That row describes
+/// only the node's latest event, so earlier events return `None`.
 fn stamp(input: &Input<'_>, event: EventId) -> Option<(i64, u32)> {
     let (trace, node) = (input.trace(), input.trace().node(event));
     let Some(label) = input.spec.option("stamp") else { return Some((trace.wall(event).0, 0)) };
@@ -126,7 +132,8 @@ fn stamp(input: &Input<'_>, event: EventId) -> Option<(i64, u32)> {
     settings::nanos(wall, SECOND).zip(counter.parse().ok())
 }
 
-/// For each ruler, how many events of this one's name and kind it knows of there, itself included: `[1 0]`.
+/// Formats an event's vector clock, such as `[1 0]`. Each entry counts one node's events of the same name and
+/// kind in the event's causal past, including the event itself.
 fn vector(input: &Input<'_>, settings: &Settings, event: EventId) -> String {
     let trace = input.trace();
     let is_counted = |other: &EventId| {
@@ -140,7 +147,8 @@ fn vector(input: &Input<'_>, settings: &Settings, event: EventId) -> String {
     format!("[{}]", Vec::from_iter(settings.nodes.iter().map(count)).join(" "))
 }
 
-/// Reads the outcomes from the events that follow: those of the options `kept` and `lost`, and decisions.
+/// Sets the outcomes of `marks` from later events: decisions, and the events named by the options `kept` and
+/// `lost`.
 fn judge(input: &Input<'_>, marks: &mut [Mark]) {
     let trace = input.trace();
     let noted = |mark: &Mark, option: &str| {
@@ -165,9 +173,9 @@ fn judge(input: &Input<'_>, marks: &mut [Mark]) {
         }
         _ if noted(second, "lost") => (kept(first), Outcome::Lost),
         _ if !noted(second, "kept") => (kept(first), Outcome::Open),
-        // A replica may keep the second for a moment, until the first arrives there.
+        // A replica may briefly keep the second write, until the first one arrives.
         _ if second.stamp < first.stamp => (kept(first), Outcome::Open),
-        // Without stamps, a store keeps both of two concurrent writes.
+        // Without timestamps, a store keeps both of two concurrent writes.
         _ if first.stamp.is_none() && !is_known(input, first, second) => (kept(first), Outcome::Kept),
         _ if noted(first, "kept") => (Outcome::Replaced, Outcome::Kept),
         _ => (Outcome::Open, Outcome::Kept),
@@ -181,7 +189,7 @@ fn is_known(input: &Input<'_>, first: &Mark, second: &Mark) -> bool {
     arrival.is_some_and(|arrival| arrival <= second.event)
 }
 
-/// Draws a message as far as it has come. `end` gives the point at which it would arrive at a true time.
+/// Draws a message's arrow up to its current position. `end` maps an arrival time to the arrival point.
 pub(super) fn draw_flight(
     pen: &mut Pen,
     input: &Input<'_>,

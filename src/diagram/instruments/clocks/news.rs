@@ -1,4 +1,5 @@
-//! One arrow for the chain of messages from the first event to the other ruler, with what it carries.
+//! Draws the chain of messages from the first compared event to the other node's ruler as a single labelled
+//! arrow.
 
 use lightcone_engine::base::{EventId, MessageId};
 use lightcone_engine::sim::MessageState;
@@ -13,7 +14,8 @@ use crate::source::flight_time;
 use crate::theme::Tone;
 use crate::words;
 
-/// Returns the target that loses the last message, if `carried` gives it a label.
+/// Draws the arrow between the rulers. Returns a tap target that drops the last message, if the option
+/// `carried` labels it and messages can be dropped.
 pub(super) fn draw(
     pen: &mut Pen,
     input: &Input<'_>,

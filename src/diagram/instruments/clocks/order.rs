@@ -1,4 +1,4 @@
-//! The card beside the rulers: the events in the order of their stamps, and what became of them.
+//! Draws the card beside the clock rulers that lists the events in timestamp order, with their outcomes.
 
 use lightcone_engine::base::Sort;
 use lightcone_words::say;
@@ -11,16 +11,18 @@ use crate::shape::{Anchor, Font, Point, Style};
 use crate::stage::chip;
 use crate::theme::{Colour, Tone};
 
-/// The size of the card: its width beside the rulers, and its height below them on a narrow picture.
+/// Width of the ordering card beside the rulers, in pixels. `HEIGHT` is its height below them in the phone
+/// layout.
 pub(super) const WIDTH: f64 = 250.0;
 pub(super) const HEIGHT: f64 = 104.0;
 
-/// Draws the marks that have a stamp or an outcome. With `at`, the card is that node's.
+/// Draws a card with the events that have a timestamp or an outcome. The option `at` names the node that the
+/// card represents.
 pub(super) fn draw(pen: &mut Pen, input: &Input<'_>, scale: &Scale, marks: &[Mark], area: Rect) {
     let owner = timeline::nodes(input, "at").unwrap_or_default().first().copied();
     let is_store = input.spec.option("kept").is_some();
     let title = match owner.map(|node| input.trace().shown_name(node)) {
-        // The narrow card also has the write that is not held.
+        // The narrow card also shows the write that the store does not hold.
         Some(node) if is_store && scale.is_narrow => node.to_owned(),
         Some(node) if is_store => say!("clocks.holds", node),
         Some(node) => say!("clocks.runs", node),
@@ -39,7 +41,7 @@ pub(super) fn draw(pen: &mut Pen, input: &Input<'_>, scale: &Scale, marks: &[Mar
         pen.text(Point::new(area.middle().x, area.y + 14.0), &title, Font::Bold, Tone::Ink, Anchor::Middle);
         return across(pen, scale, &sorted, area);
     }
-    // A store's box has only what it keeps. Any other write lies outside, below it.
+    // A store's box contains only the writes that it keeps. Other writes are drawn below it.
     let (inside, outside): (Vec<&Mark>, Vec<&Mark>) =
         sorted.iter().partition(|mark| !is_store || mark.outcome == Outcome::Kept);
     let unit = (area.height / 6.2).min(100.0);
@@ -80,7 +82,7 @@ fn sign(lower: &Mark, higher: &Mark) -> &'static str {
     }
 }
 
-/// From the lower stamp on the left to the higher one.
+/// Draws the events side by side for the phone layout, with the lower timestamp on the left.
 fn across(pen: &mut Pen, scale: &Scale, sorted: &[&Mark], area: Rect) {
     let y = area.y + 50.0;
     if let [lower, higher] = sorted {

@@ -1,4 +1,5 @@
-//! The lanes of two people between two rulers, and each message that leads from the first event to the second.
+//! Draws the lanes of two people between two clock rulers, and the messages that lead from the first event to
+//! the second.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::NodeCard;
@@ -11,8 +12,8 @@ use super::settings::Settings;
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::Tone;
 
-/// The two people whose lanes are drawn between the two rulers. `None` unless exactly two have no ruler of their own, or if
-/// an option draws in that space.
+/// Returns the two people whose lanes go between the two clock rulers. Returns `None` unless exactly two
+/// people have no ruler and no option uses that space.
 pub(super) fn find<'a>(input: &'a Input<'a>, settings: &Settings) -> Option<[&'a NodeCard; 2]> {
     let has_room = ["carried", "lost", "monotonic"].iter().all(|option| input.spec.option(option).is_none());
     (has_room && settings.nodes.len() == 2).then_some(())?;
@@ -51,7 +52,7 @@ pub(super) fn draw(
             continue;
         };
         pen.arrow(start, tip, style);
-        // A message to a ruler is named at its event.
+        // A message to a ruler is labelled at its event instead.
         let (text, font) = (trace.spoken_label(sent), scale.either(Font::Title, Font::Small));
         let area = Rect::new(tip.x + 6.0, from.midpoint(to) - 6.0, font.width(&text), 12.0);
         if ruler.is_none() && area.right() <= scale.right && !pen.covers(area) {

@@ -1,4 +1,4 @@
-//! A clock as a ruler along true time, and the scale that all rulers share.
+//! Draws a clock as a ruler along true time, using a scale that all rulers share.
 
 use lightcone_engine::base::{Duration, NodeId, TrueTime};
 use lightcone_engine::clocks::Oscillator;
@@ -11,16 +11,16 @@ use crate::shape::{Anchor, Font, Point, Style};
 use crate::stage::chip;
 use crate::theme::{Colour, Tone};
 
-/// How far above its tape a ruler's name stands on a narrow picture.
+/// Distance in pixels between a ruler and the node name above it in the phone layout.
 pub(super) const NAME_LIFT: f64 = 16.0;
-/// The room for names left of the rulers, in pixels.
+/// Width of the margin for node names left of the rulers, in pixels.
 const MARGIN: f64 = 116.0;
-/// Half the gap between two pieces of a ruler, in pixels.
+/// Half the gap drawn in a ruler where the clock jumps, in pixels.
 const TEAR: f64 = 3.0;
-/// A reading with more digits before the point shows only its last ones.
+/// Maximum number of digits before the decimal point. A longer clock reading shows only its last digits.
 const MAX_DIGITS: usize = 5;
 
-/// Where true time lies on the screen, and how readings are written.
+/// The mapping from true time to x coordinates, and the format of clock readings.
 pub(super) struct Scale {
     pub(super) from: f64,
     pub(super) to: f64,
@@ -31,7 +31,7 @@ pub(super) struct Scale {
 }
 
 impl Scale {
-    /// `beside` is the room to keep free on the right of a wide picture.
+    /// Creates a scale for a range of true time. In the wide layout, `beside` pixels stay free on the right.
     pub(super) fn new(input: &Input<'_>, (from, to): (f64, f64), unit: Option<i64>, beside: f64) -> Self {
         let (is_narrow, width, to) = (input.is_narrow(), input.view.width, to.max(from + 1e3));
         let (left, right) = if is_narrow { (8.0, width - 8.0) } else { (MARGIN, width - 24.0 - beside) };
@@ -43,7 +43,7 @@ impl Scale {
         self.to - self.from
     }
 
-    /// Pixels for a nanosecond.
+    /// Returns the scale in pixels per nanosecond.
     pub(super) fn density(&self) -> f64 {
         (self.right - self.left) / self.length()
     }
@@ -52,7 +52,7 @@ impl Scale {
         self.left + (at - self.from) * self.density()
     }
 
-    /// The same, but no further than the ends of the rulers.
+    /// Returns the x coordinate of true time `at`, clamped to the ends of the rulers.
     pub(super) fn x_within(&self, at: f64) -> f64 {
         self.x(at.clamp(self.from, self.to))
     }
@@ -61,7 +61,7 @@ impl Scale {
         (self.from..=self.to).contains(&at)
     }
 
-    /// The first of two values on a wide picture, and the second on a narrow one.
+    /// Returns `narrow` in the phone layout and `wide` otherwise.
     pub(super) fn either<T>(&self, wide: T, narrow: T) -> T {
         if self.is_narrow { narrow } else { wide }
     }
@@ -70,7 +70,7 @@ impl Scale {
         if self.unit == SECOND { "s" } else { "ms" }
     }
 
-    /// A reading in the unit, to the microsecond.
+    /// Formats a clock reading in the scale's unit, rounded to the microsecond.
     pub(super) fn written(&self, nanos: i64) -> String {
         let (micros, unit) = ((nanos.unsigned_abs() + 500) / 1_000, self.unit.unsigned_abs() / 1_000);
         let (digits, least) = match self.unit {
@@ -84,19 +84,19 @@ impl Scale {
         format!("{sign}{dots}{}{point}{rest}", &whole[cut..])
     }
 
-    /// The distance between two numbers of a ruler, in nanoseconds.
+    /// Returns the interval between numbered ticks on a ruler, in nanoseconds.
     pub(super) fn step(&self) -> i64 {
         round_up(self.either(56.0, 50.0) / self.density()).max(1_000)
     }
 }
 
-/// The least of 1, 2, 5, 10, 20 and so on that reaches a value.
+/// Rounds `value` up to the next number in the series 1, 2, 5, 10, 20 and so on.
 pub(super) fn round_up(value: f64) -> i64 {
     let round = (0..18).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_i64.pow(power)));
     round.into_iter().find(|round| *round as f64 >= value).unwrap_or(i64::MAX / 4)
 }
 
-/// A length of time that may be negative: `−970 ms`.
+/// Formats a duration that may be negative, such as `−970 ms`.
 pub(super) fn signed(nanos: i64) -> String {
     let length = Duration((nanos.unsigned_abs() + 500) / 1_000 * 1_000);
     if length == Duration::ZERO {
@@ -105,20 +105,20 @@ pub(super) fn signed(nanos: i64) -> String {
     format!("{}{length}", if nanos <= -500 { "−" } else { "" })
 }
 
-/// A node's clock and its place on the screen.
+/// A node's clock, drawn as a ruler in an area of the screen.
 #[derive(Clone)]
 pub(super) struct Ruler {
     pub(super) node: NodeId,
     pub(super) area: Rect,
-    /// The clock from each true time on.
+    /// The successive states of the clock, each with the true time from which it applies.
     clocks: Vec<(f64, Oscillator)>,
-    /// When the wall clock was set, and by how much.
+    /// The true time and size of each wall-clock jump, in nanoseconds.
     jumps: Vec<(f64, i64)>,
-    /// How far it is drawn to the right of its true place, in nanoseconds.
+    /// The offset by which the ruler is drawn right of its true position, in nanoseconds.
     pub(super) shift: f64,
-    /// The true time up to which it has numbers.
+    /// The true time up to which the ruler's ticks are numbered.
     pub(super) numbered_to: f64,
-    /// Whether its events lie on its lower edge.
+    /// Whether events are drawn on the ruler's lower edge instead of its upper edge.
     pub(super) is_flipped: bool,
     is_monotonic: bool,
 }
@@ -127,7 +127,8 @@ impl Ruler {
     pub(super) fn new(trace: &Trace, node: NodeId, area: Rect) -> Self {
         let all: Vec<Oscillator> = trace.clocks(node).copied().collect();
         let (mut clocks, mut jumps, mut place) = (vec![(0.0, all[0])], Vec::new(), 0);
-        // A slew or a new drift has no event, so each event's reading tells which of the clocks holds there.
+        // A slew or a change of drift records no event, so use each event's reading to find the clock state
+        // that applies.
         for event in trace.events().filter(|&event| trace.node(event) == node) {
             let (at, reading) = (trace.at(event), trace.wall(event));
             let further = all[place..].iter().position(|clock| clock.wall(at) == reading).unwrap_or(0);
@@ -146,7 +147,7 @@ impl Ruler {
         Self { node, area, clocks, jumps, shift: 0.0, numbered_to, is_flipped: false, is_monotonic: false }
     }
 
-    /// The same node's monotonic clock.
+    /// Returns a ruler for this node's monotonic clock, drawn in `area`.
     pub(super) fn monotonic(&self, area: Rect) -> Self {
         Self { area, jumps: Vec::new(), is_monotonic: true, ..self.clone() }
     }
@@ -155,25 +156,26 @@ impl Ruler {
         &self.clocks[self.clocks.partition_point(|(from, _)| *from <= at).saturating_sub(1)].1
     }
 
-    /// The reading at a true time.
+    /// Returns the clock's reading at true time `at`, in nanoseconds.
     pub(super) fn read(&self, at: f64) -> i64 {
         let (clock, at) = (self.clock(at), TrueTime(at as u64));
         if self.is_monotonic { clock.monotonic(at).0 as i64 } else { clock.wall(at).0 }
     }
 
-    /// The jumps that are in sight.
+    /// Returns the true time and size of each clock jump in the visible range.
     pub(super) fn jumps<'a>(&'a self, scale: &'a Scale) -> impl Iterator<Item = (f64, i64)> + 'a {
         self.jumps.iter().copied().filter(|(at, _)| scale.contains(at + self.shift))
     }
 
-    /// The stretches of true time between the jumps.
+    /// Splits the visible range of true time at the clock's jumps.
     pub(super) fn pieces(&self, scale: &Scale) -> Vec<(f64, f64)> {
         let mut ends = vec![(scale.from - self.shift).max(0.0)];
         ends.extend(self.jumps(scale).map(|(at, _)| at).chain([scale.to - self.shift + 1.0]));
         ends.windows(2).map(|ends| (ends[0], ends[1] - 1.0)).filter(|(from, to)| from < to).collect()
     }
 
-    /// The first true time of a piece at which the clock reads at least so much, or else the piece's end.
+    /// Returns the first true time in `from..=to` at which the clock shows at least `reading`, or `to` if
+    /// there is none. The range must not contain a jump.
     pub(super) fn reaches(&self, (mut from, mut to): (f64, f64), reading: i64) -> f64 {
         for _ in 0..48 {
             let middle = f64::midpoint(from, to);
@@ -186,22 +188,23 @@ impl Ruler {
         scale.x(at + self.shift)
     }
 
-    /// The height at a share of the way from the edge with the events to the other.
+    /// Returns the y coordinate at fraction `share` of the ruler's height, measured from the edge that
+    /// carries the events.
     pub(super) fn y(&self, share: f64) -> f64 {
         self.area.y + self.area.height * if self.is_flipped { 1.0 - share } else { share }
     }
 
-    /// The height so many pixels off the edge with the events.
+    /// Returns the y coordinate `pixels` outside the ruler's edge that carries the events.
     pub(super) fn before(&self, pixels: f64) -> f64 {
         self.y(0.0) + if self.is_flipped { pixels } else { -pixels }
     }
 
-    /// The height so many pixels off the other edge.
+    /// Returns the y coordinate `pixels` outside the ruler's edge opposite the events.
     pub(super) fn behind(&self, pixels: f64) -> f64 {
         self.before(-self.area.height - pixels)
     }
 
-    /// The tape, torn at each jump.
+    /// Draws the body of the ruler, with a jagged gap at each clock jump.
     pub(super) fn draw_tape(&self, pen: &mut Pen, scale: &Scale) {
         pen.class("ruler");
         let pieces = self.pieces(scale);
@@ -218,7 +221,7 @@ impl Ruler {
         }
     }
 
-    /// The ticks, and the numbers that keep clear of the stamps.
+    /// Draws the ruler's ticks, the event timestamps, and those tick numbers that do not overlap a timestamp.
     pub(super) fn draw_ticks(&self, pen: &mut Pen, scale: &Scale, stamps: &[Stamp]) {
         let (step, font) = (scale.step(), scale.either(Font::Body, Font::Small));
         let areas = spread(stamps);
@@ -259,7 +262,7 @@ impl Ruler {
         }
     }
 
-    /// A stamp at a true time.
+    /// Lays out a timestamp label on the ruler at true time `at`.
     pub(super) fn stamp(&self, scale: &Scale, at: f64, text: String, tone: Tone) -> Stamp {
         let (x, font) = (self.x(scale, at), stamp_font(scale));
         let size = (font.width(&text) + 14.0, (self.area.height * 0.56).min(font.size() + 16.0));
@@ -268,7 +271,8 @@ impl Ruler {
         Stamp { x, text, tone, area: Rect::around(middle, size) }
     }
 
-    /// The node's icon and name: beside the ruler, or on a narrow picture at the height `narrow_y`.
+    /// Draws the node's icon and name beside the ruler. The phone layout has only the name, at y coordinate
+    /// `narrow_y`.
     pub(super) fn draw_name(&self, pen: &mut Pen, input: &Input<'_>, narrow_y: f64) {
         let name = Font::Title.cut(input.trace().shown_name(self.node), MARGIN - 10.0);
         pen.class("name");
@@ -283,7 +287,7 @@ impl Ruler {
     }
 }
 
-/// A reading that an event took, as a box on its ruler.
+/// An event's timestamp, laid out as a box on its clock ruler.
 pub(super) struct Stamp {
     x: f64,
     text: String,
@@ -295,18 +299,18 @@ fn stamp_font(scale: &Scale) -> Font {
     scale.either(Font::Large, Font::Value)
 }
 
-/// A text on a filled box.
+/// Draws text on a filled box.
 pub(super) fn boxed(pen: &mut Pen, area: Rect, text: &str, font: Font, tone: Tone) {
     pen.rect(area, 8.0, chip::filled(tone));
     pen.text(area.middle(), text, font, Tone::Stage(Colour::OnFill), Anchor::Middle);
 }
 
-/// An event's dot.
+/// Draws an event's dot.
 pub(super) fn dot(pen: &mut Pen, at: Point, tone: Tone) {
     pen.circle(at, 7.5, Style::fill(tone).edged(Tone::Panel, 2.5));
 }
 
-/// A text around a point, moved sideways so that it stays along the rulers.
+/// Draws text centred on `middle`, shifted sideways if necessary to stay within the rulers' width.
 pub(super) fn remark(pen: &mut Pen, scale: &Scale, middle: Point, text: &str, font: Font, tone: Tone) {
     let text = font.cut(text, scale.right - scale.left);
     let half = font.width(&text) / 2.0;
@@ -314,7 +318,7 @@ pub(super) fn remark(pen: &mut Pen, scale: &Scale, middle: Point, text: &str, fo
     pen.text(Point::new(x, middle.y), &text, font, tone, Anchor::Middle);
 }
 
-/// A bracket below a stretch of a ruler, with a text below it.
+/// Draws a labelled bracket under the part of a ruler given by `below`.
 pub(super) fn brace(pen: &mut Pen, scale: &Scale, below: Rect, text: &str, tone: Tone) {
     let (left, right, y) = (below.x, below.right(), below.bottom() + 5.0);
     let corners = [(left, y), (left, y + 7.0), (right, y + 7.0), (right, y)];
@@ -323,7 +327,7 @@ pub(super) fn brace(pen: &mut Pen, scale: &Scale, below: Rect, text: &str, tone:
     remark(pen, scale, middle, text, scale.either(Font::Title, Font::Bold), tone);
 }
 
-/// The boxes of stamps. Two that would overlap make way for each other.
+/// Returns the boxes of the timestamps, moving overlapping ones apart.
 fn spread(stamps: &[Stamp]) -> Vec<Rect> {
     let shift = |(nth, own): (usize, &Stamp)| {
         let push = |(place, other): (usize, &Stamp)| {

@@ -1,4 +1,4 @@
-//! Reads and checks what follows `picture: clocks`.
+//! Parses and validates the options that follow `picture: clocks` in a lesson.
 
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::{Item, Widget};
@@ -9,7 +9,7 @@ pub(super) const MAX_RULERS: usize = 4;
 pub(super) const MILLISECOND: i64 = 1_000_000;
 pub(super) const SECOND: i64 = 1_000_000_000;
 
-/// The options that tie a ruler to a dial: `offset G1 = scene.ahead`.
+/// The options that connect a ruler's drag handle to a dial, as in `offset G1 = scene.ahead`.
 pub(super) const HANDLES: [&str; 4] = ["offset", "since", "rate", "jump"];
 const OTHERS: [&str; 19] = [
     "drives",
@@ -33,14 +33,15 @@ const OTHERS: [&str; 19] = [
     "vectors",
 ];
 
-/// The checked settings. Options that are plain words are read from the spec where they are used.
+/// The validated settings of the `clocks` instrument. Plain string options are instead read from the spec
+/// where they are used.
 pub(super) struct Settings {
-    /// The nodes with a ruler, from the top; in an exchange, the client and the server.
+    /// The nodes that have a ruler, from top to bottom. In an exchange, these are the client and the server.
     pub(super) nodes: Vec<NodeId>,
     pub(super) is_exchange: bool,
-    /// The stretch of true time in nanoseconds, if the settings or the step give one.
+    /// The visible range of true time in nanoseconds, if the settings or the lesson step specify one.
     pub(super) window: Option<(f64, f64)>,
-    /// The unit of readings in nanoseconds, if it is given.
+    /// The display unit of clock readings in nanoseconds, or `None` to choose it automatically.
     pub(super) unit: Option<i64>,
 }
 
@@ -107,7 +108,8 @@ fn check_dials(input: &Input<'_>) -> Result<(), String> {
     Ok(())
 }
 
-/// Checks the row of the stamps, or of an exchange's guess. A program that does not compile has no rows at all.
+/// Checks that the card row named for the timestamps or the offset estimate exists. An empty card is
+/// accepted, because a program that does not compile has no rows.
 fn check_row(input: &Input<'_>, nodes: &[NodeId]) -> Result<(), String> {
     let guess = input.spec.option("exchange").and(input.spec.fields.first());
     let Some(label) = guess.map(String::as_str).or_else(|| input.spec.option("stamp")) else { return Ok(()) };
@@ -119,7 +121,8 @@ fn check_row(input: &Input<'_>, nodes: &[NodeId]) -> Result<(), String> {
     Err(format!("{label:?} is no row of {}; use one of {}", input.trace().name(nodes[0]), labels.join(", ")))
 }
 
-/// The option `window`, repeated by `every` up to the last named event; or else the step's window.
+/// Returns the visible time range from the option `window`, or else from the lesson step. The option `every`
+/// advances the range in whole periods up to the last matching event.
 fn window(input: &Input<'_>, nodes: &[NodeId]) -> Result<Option<(f64, f64)>, String> {
     let Some(text) = input.spec.option("window") else {
         return Ok(input.view.window.map(|window| (window.from.max(0.0), window.to.max(1.0))));
@@ -138,28 +141,28 @@ fn window(input: &Input<'_>, nodes: &[NodeId]) -> Result<Option<(f64, f64)>, Str
     Ok(Some((from + later, to + later)))
 }
 
-/// `1.5 ms` in nanoseconds.
+/// Parses a duration such as `1.5 ms` into nanoseconds.
 fn time(text: &str) -> Option<f64> {
     let (number, unit) = text.trim().split_once(' ')?;
     let unit = [("µs", 1_000), ("ms", MILLISECOND), ("s", SECOND)].into_iter().find(|it| it.0 == unit)?.1;
     nanos(number, unit).filter(|nanos| *nanos >= 0).map(|nanos| nanos as f64)
 }
 
-/// A decimal number of units in nanoseconds.
+/// Parses a decimal number and converts it to nanoseconds, given the nanoseconds per `unit`.
 pub(super) fn nanos(number: &str, unit: i64) -> Option<i64> {
     let number: f64 = number.replace('−', "-").parse().ok()?;
     let nanos = (number * unit as f64).round();
     (nanos.abs() < 1e18).then_some(nanos as i64)
 }
 
-/// The place of the field that names an event, by its word or by its whole label.
+/// Returns the index of the instrument field that matches an event's label word or full label.
 pub(super) fn field_of(input: &Input<'_>, event: EventId) -> Option<usize> {
     let (trace, word) = (input.trace(), input.trace().label_word(event));
     let names = |field: &String| field == word || field.starts_with(word) && *field == trace.label(event);
     input.spec.fields.iter().position(names)
 }
 
-/// The text of a row that holds one value.
+/// Returns the text of a node's card row, if the row holds a single value.
 pub(super) fn value<'a>(input: &'a Input<'_>, node: NodeId, label: &str) -> Option<&'a str> {
     match input.row(node, label)? {
         Widget::Value(Item { text, .. }) => Some(text),

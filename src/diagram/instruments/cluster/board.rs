@@ -1,4 +1,5 @@
-//! What both protocols of `cluster` are drawn with: the large world's discs and pipes, and timer rings, tags and buttons on them.
+//! Drawing primitives shared by the protocols of the `cluster` instrument: node discs, links, timer rings,
+//! tags and buttons.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Icon, Item, NodeCard, SpanKind, Widget};
@@ -17,13 +18,13 @@ pub(super) const GOOD: Tone = Tone::Stage(Colour::Green);
 pub(super) const WAITING: Tone = Tone::Stage(Colour::Amber);
 pub(super) const ON_FILL: Tone = Tone::Stage(Colour::OnFill);
 const ON_LINE: Tone = Tone::Stage(Colour::OnLine);
-/// The name of the icon with two masks.
+/// The name of the icon for a Byzantine node, which shows two masks.
 pub(super) const LIAR: &str = "liar";
 
-/// A timer that is set for longer than this only runs out by hand, and has no ring.
+/// Maximum timer duration that gets a countdown ring. Longer timers are only ever fired manually.
 const MAX_TIMER_NANOS: u64 = 600_000_000_000;
 
-/// How the box of a tag is painted.
+/// The style of a tag's box.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Paint {
     Filled,
@@ -33,7 +34,7 @@ pub(super) enum Paint {
 }
 
 impl Paint {
-    /// The box's style, and the tone of its text.
+    /// Returns the style of the box and the colour of its text.
     pub(super) fn styles(self, tone: Tone) -> (Style, Tone) {
         let hollow = Style::fill(Tone::Panel).edged(tone, 2.5);
         match self {
@@ -45,20 +46,20 @@ impl Paint {
     }
 }
 
-/// The picture under construction.
+/// A cluster picture under construction.
 pub(super) struct Board<'a> {
     pub input: &'a Input<'a>,
     pub pen: Pen,
-    /// The middle of each node's disc, absent nodes included.
+    /// The centre of each node's disc, including hidden nodes.
     pub seats: Vec<Point>,
     pub radius: f64,
-    /// The nodes that may stand amid others, whose pipes and messages then go round them.
+    /// The nodes that may lie between other nodes, so that links and messages must curve around them.
     pub amid: Vec<NodeId>,
-    /// Whether the nodes stand in a ring, whose many pipes are thin.
+    /// Whether the nodes are arranged in a ring, whose many links are drawn thin.
     pub is_ring: bool,
-    /// Whether one wall crosses all the cut links.
+    /// Whether a single barrier is drawn across all cut links, instead of one per link.
     pub has_wall: bool,
-    /// The pipes drawn so far.
+    /// The links drawn so far.
     pub pipes: Vec<Pipe>,
     pub targets: Vec<Target>,
     pub rows: Vec<Vec<String>>,
@@ -80,7 +81,7 @@ impl<'a> Board<'a> {
         }
     }
 
-    /// The cards of the nodes on show.
+    /// Returns the cards of the visible nodes.
     pub(super) fn cards(&self) -> Vec<&'a NodeCard> {
         let nodes = self.input.nodes();
         self.input.cards.iter().take(self.seats.len()).filter(|card| nodes.contains(&card.node)).collect()
@@ -90,7 +91,7 @@ impl<'a> Board<'a> {
         !self.input.absent.iter().any(|word| word == part)
     }
 
-    /// A row's value, unless it is empty.
+    /// Returns the value of a node's card row, if it is a single non-empty value.
     pub(super) fn value(&self, node: NodeId, label: &str) -> Option<&'a Item> {
         match self.input.row(node, label)? {
             Widget::Value(item) if !item.text.is_empty() => Some(item),
@@ -98,7 +99,7 @@ impl<'a> Board<'a> {
         }
     }
 
-    /// A tally's count and total.
+    /// Returns the vote count and total of a node's tally row, or `(0, 0)` if there is no such row.
     pub(super) fn tally(&self, node: NodeId, label: &str) -> (usize, usize) {
         match self.input.row(node, label) {
             Some(Widget::Tally { votes, total, .. }) => (votes.len(), *total),
@@ -106,17 +107,17 @@ impl<'a> Board<'a> {
         }
     }
 
-    /// The point so many radii right of and below a node's middle.
+    /// Returns the point `x` disc radii right of and `y` radii below a node's centre.
     pub(super) fn beside(&self, node: NodeId, x: f64, y: f64) -> Point {
         self.seats[node.index()].moved(x * self.radius, y * self.radius)
     }
 
-    /// The font of names and chips.
+    /// Returns the font for node names and message labels.
     pub(super) fn font(&self) -> Font {
         Font::bold(6.0 + 0.29 * self.radius)
     }
 
-    /// The font of remarks.
+    /// Returns the smaller font used for annotations.
     pub(super) fn small(&self) -> Font {
         Font::bold(8.5 + 0.16 * self.radius)
     }
@@ -129,7 +130,7 @@ impl<'a> Board<'a> {
         self.pen.text(self.inside(at, font.extent(text)), text, font, tone, Anchor::Middle);
     }
 
-    /// A text in a box that keeps off other texts. Returns the box.
+    /// Draws boxed text near `at`, avoiding other text, and returns the box.
     pub(super) fn tag(&mut self, at: Point, text: &str, font: Font, paint: Paint, tone: Tone) -> Rect {
         let size = (font.width(text) + 0.9 * font.size(), 1.65 * font.size());
         let area = self.pen.nudged(Rect::around(self.inside(at, size), size));
@@ -139,12 +140,12 @@ impl<'a> Board<'a> {
         area
     }
 
-    /// Whether a link is cut in either direction.
+    /// Returns whether the link between two nodes is cut in either direction.
     pub(super) fn is_cut(&self, one: NodeId, other: NodeId) -> bool {
         self.blocks(one, other) || self.blocks(other, one)
     }
 
-    /// Whether a link is cut in this direction.
+    /// Returns whether a cut or partition blocks messages from `from` to `to`.
     pub(super) fn blocks(&self, from: NodeId, to: NodeId) -> bool {
         self.input.trace().spans().filter(|span| span.to.is_none()).any(|span| {
             let leaves = |from, to| match span.kind {
@@ -156,10 +157,10 @@ impl<'a> Board<'a> {
         })
     }
 
-    /// The pipe from one node to another.
+    /// Returns the geometry of the link from one node to another.
     pub(super) fn way(&self, from: NodeId, to: NodeId) -> Pipe {
         let hubs = (self.seats[from.index()], self.seats[to.index()]);
-        // The widest pipes would run under the logs.
+        // At the maximum width, the pipes would run underneath the logs.
         let pipes = if self.is_ring { usize::MAX } else { self.seats.len().max(4) };
         let pipe = Pipe::straight((from, to), hubs, self.radius, pipes);
         let others = self.amid.iter().filter(|node| ![from, to].contains(node));
@@ -167,7 +168,8 @@ impl<'a> Board<'a> {
         Pipe { bow: self.arch(&pipe).unwrap_or(pipe.bow), ..pipe }
     }
 
-    /// Where all nodes stand in a line, the bow of a pipe that passes some: high enough for a chip, and on alternate sides.
+    /// Returns the signed arc height for a link that passes other nodes when all nodes are in a line. The
+    /// arcs are high enough for a message label, and alternate sides.
     fn arch(&self, pipe: &Pipe) -> Option<f64> {
         let ((from, to), seats) = (pipe.hubs, || self.amid.iter().map(|node| self.seats[node.index()]));
         let is_line = seats().all(|at| at.x == from.x) || seats().all(|at| at.y == from.y);
@@ -181,14 +183,14 @@ impl<'a> Board<'a> {
         (height > pipe.bow.abs()).then_some(side * height)
     }
 
-    /// A link that looks whole, whether or not it is.
+    /// Draws a link as intact, even if it is cut.
     pub(super) fn open_pipe(&mut self, one: &NodeCard, other: &NodeCard) {
         let pipe = self.way(one.node, other.node);
         self.pen.figure(pipe.figure(LinkState::Open, 0.0));
         self.pipes.push(pipe);
     }
 
-    /// A link, with a wall across it if it is cut.
+    /// Draws a link, with a barrier across it if it is cut.
     pub(super) fn pipe(&mut self, one: &NodeCard, other: &NodeCard) {
         let pipe = self.way(one.node, other.node);
         self.pipes.push(pipe.clone());
@@ -205,19 +207,20 @@ impl<'a> Board<'a> {
         self.rows.push(vec![format!("{} {sign} {}", one.name, other.name), say!("logs.cut-off").to_owned()]);
     }
 
-    /// A node's disc, inside what is left of its timeout. A person is sad at a `mood` below zero, and glad above.
+    /// Draws a node's disc, with a ring that shows the remainder of its timeout. A person looks sad if `mood`
+    /// is negative and happy if it is positive.
     pub(super) fn disc(&mut self, card: &NodeCard, icon: Icon, mood: i8) {
         self.named_disc(card, "", icon, mood);
     }
 
-    /// The same with the icon that a lesson names, if it does.
+    /// Draws a node's disc with the icon called `name`, falling back to `icon` if the lesson names none.
     pub(super) fn named_disc(&mut self, card: &NodeCard, name: &str, icon: Icon, mood: i8) {
         let (at, radius) = (self.seats[card.node.index()], self.radius);
         let mut view = CardView::of(NodeCard::named(card.node, &card.name), &[]);
         (view.icon, view.status, view.mood) = (emblems::icon(name).unwrap_or(icon), card.status, mood);
         view.emblem = emblems::names().find(|own| *own == name).unwrap_or_default();
         view.is_traitor = name == LIAR || card.second_face.is_some() && self.shows("masks");
-        // Without rows the width only limits the name.
+        // Without rows, the card's width only limits the length of the name.
         let size = Size { width: 4.0 * radius, ..Size::round(radius, Side::Below, 0.0, 0) };
         let corner = at.moved(-size.width / 2.0, -size.height / 2.0);
         self.pen.figure(card::figure(&PlacedCard::new(view, corner, size)));
@@ -225,7 +228,7 @@ impl<'a> Board<'a> {
         let Some(&Widget::Timer(Some((left, length)))) = self.input.row(card.node, "timeout") else { return };
         if length.0 < MAX_TIMER_NANOS && self.shows("timer") {
             let share = (left.0 as f64 / length.0.max(1) as f64).min(1.0);
-            // On a small disc the name reaches over the rim.
+            // On a small disc, the name extends past the rim.
             let ring = (1.13 * radius).max(radius + 5.5);
             // The ring is open at the top, where a tag would hide its end.
             let point = |share: f64, nth: u32| {
@@ -241,19 +244,20 @@ impl<'a> Board<'a> {
         }
     }
 
-    /// A leader's crown.
+    /// Draws a leader's crown.
     pub(super) fn crown(&mut self, at: Point) {
         let style = Style::fill(Tone::Stage(Colour::Gold)).edged(ON_FILL, self.radius / 22.0).round();
         self.pen.class("cluster-crown");
         self.pen.shape(icons::crown(at, self.radius / 19.0).0, style);
     }
 
-    /// A row of dots across a node's icon: so many votes in favour of a total, and so many against.
+    /// Draws a row of vote markers over a node's icon. `votes` is `(in favour, total)`, and `against` counts
+    /// the opposing votes.
     pub(super) fn ballots(&mut self, node: NodeId, votes: (usize, usize), against: usize) {
         self.ballots_at(self.beside(node, 0.0, 0.1), votes, against);
     }
 
-    /// The same around a point.
+    /// Draws a row of vote markers centred on `at`.
     pub(super) fn ballots_at(&mut self, at: Point, (count, total): (usize, usize), against: usize) {
         let pitch = self.radius * (1.6 / total as f64).min(0.44);
         let plate = Rect::around(at, (pitch * (total as f64 + 0.2), 1.2 * pitch));
@@ -269,7 +273,8 @@ impl<'a> Board<'a> {
         }
     }
 
-    /// Gives a node its row of the text twin and its target. If a tap acts on it, a button so many radii below says how.
+    /// Adds a node's row to the text alternative, and its tap target. If tapping triggers an action, also
+    /// draws a labelled button `button` radii below the node.
     pub(super) fn describe(&mut self, card: &NodeCard, states: &[String], button: f64) {
         let state = states.join(", ");
         let mut name = format!("{}: {state}", card.name);
@@ -286,7 +291,7 @@ impl<'a> Board<'a> {
         self.rows.push(vec![card.name.clone(), state]);
     }
 
-    /// What the step points at, above its node.
+    /// Draws the lesson step's annotations above their nodes.
     pub(super) fn remarks(&mut self) {
         let (input, cards) = (self.input, self.cards());
         self.pen.class("cluster-remark");
@@ -294,7 +299,7 @@ impl<'a> Board<'a> {
             let node = (mark.event.index() < input.trace().len()).then(|| input.trace().node(mark.event));
             if let Some(card) = cards.iter().find(|card| Some(card.node) == node) {
                 let text = self.small().cut(translate(&mark.says), input.view.width - 30.0);
-                // It takes the place of a seated node's own tag, if that is free.
+                // In a custom layout, use the position of the node's own tag if it is free.
                 let low = self.beside(card.node, 0.0, -1.25);
                 let is_plain = input.spec.option("seats").is_some() && input.spec.option("crown").is_none();
                 let is_free = is_plain && !self.pen.covers(Rect::around(low, self.small().extent(&text)));
@@ -304,7 +309,7 @@ impl<'a> Board<'a> {
         }
     }
 
-    /// The first broken claim of each node, below it.
+    /// Draws the first violated claim of each node below that node.
     pub(super) fn breaches(&mut self) {
         let (input, trace) = (self.input, self.input.trace());
         self.pen.class("cluster-breach");

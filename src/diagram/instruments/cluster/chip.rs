@@ -1,4 +1,5 @@
-//! A message of `cluster` as shapes: its box, an arrow for its direction, and a badge once it is lost or has arrived.
+//! Draws a message in the `cluster` instrument: its box, a direction arrow, and a badge once it is lost or
+//! has arrived.
 
 use super::board::{Board, ON_FILL};
 use crate::hit::Hit;
@@ -9,7 +10,8 @@ use crate::stage::chip::hollow;
 use crate::stage::icons::arc;
 use crate::theme::{Colour, Tone};
 
-/// The arrow's outline, ahead of the box's edge and to the side, in font sizes. A bare triangle would point three ways.
+/// Outline of the direction arrow, as `(forward, sideways)` offsets from the box's edge in font sizes. It has
+/// a shaft, because a bare triangle's direction is ambiguous.
 const ARROW: [(f64, f64); 7] =
     [(-0.3, -0.09), (0.42, -0.09), (0.34, -0.32), (1.05, 0.0), (0.34, 0.32), (0.42, 0.09), (-0.3, 0.09)];
 
@@ -25,10 +27,10 @@ pub(super) struct Chip {
     pub cargo: Cargo,
     pub font: Font,
     pub state: State,
-    /// Whether a tap loses it or brings it back. The page then puts a sign on its upper left corner.
+    /// Whether tapping drops or restores the message. If so, the page adds an icon at its top-left corner.
     pub takes_tap: bool,
     pub at: Point,
-    /// The step of one pixel towards its receiver.
+    /// The unit vector towards the receiver.
     pub way: Point,
 }
 
@@ -37,7 +39,7 @@ impl Chip {
         self.cargo.extent(self.font)
     }
 
-    /// The radius of its cross or tick.
+    /// Returns the radius of the message's cross or tick badge, or 0 while it is in flight.
     fn badge(&self) -> f64 {
         match self.state {
             State::UnderWay => 0.0,
@@ -46,14 +48,14 @@ impl Chip {
         }
     }
 
-    /// Its extent with room for the badge on every side.
+    /// Returns the given size enlarged by space for the badge on every side.
     pub(super) fn with_badge(&self, (width, height): (f64, f64)) -> (f64, f64) {
         (width + 2.0 * self.badge(), height + 2.0 * self.badge())
     }
 
     fn on_arrow(&self, (width, height): (f64, f64), (ahead, aside): (f64, f64)) -> Point {
         let (way, size) = (self.way, self.font.size());
-        // At a flat angle the box's long side would hide half of it.
+        // At a shallow angle, the box's long side would hide half of the arrow.
         let start = match way.y.abs() < 0.55 {
             true => self.at.moved((width / 2.0).copysign(way.x), 0.0),
             false => self.at.moved(
@@ -65,7 +67,8 @@ impl Chip {
         start.moved(ahead * way.x - aside * way.y, ahead * way.y + aside * way.x)
     }
 
-    /// The areas of its box, arrow, badge and sign. The caller measures `extent` once for all places that it tries.
+    /// Returns the areas of the message's box, arrow, badge and tap icon. `extent` is passed in so that it is
+    /// measured only once for all candidate positions.
     pub(super) fn parts(&self, extent: (f64, f64)) -> [Rect; 4] {
         let (size, badge) = (self.font.size(), 2.0 * self.badge());
         let sign = if self.takes_tap { 16.0 } else { 0.0 };
@@ -79,7 +82,7 @@ impl Chip {
         ]
     }
 
-    /// Without a text it is a heartbeat, or the reply to one.
+    /// Draws the message. A message without text is drawn as a heartbeat or a heartbeat reply.
     pub(super) fn draw(&self, board: &mut Board<'_>, hit: Hit) {
         let (cargo, at, extent) = (&self.cargo, self.at, self.extent());
         if cargo.text.is_empty() {
@@ -101,7 +104,7 @@ impl Chip {
     }
 }
 
-/// The sign of a message that has arrived.
+/// Draws the tick badge of a message that has arrived.
 fn tick(board: &mut Board<'_>, at: Point, radius: f64) {
     let points = [(-0.5, 0.0), (-0.1, 0.4), (0.5, -0.35)].map(|(x, y)| at.moved(radius * x, radius * y));
     board.pen.circle(at, radius, Style::fill(Tone::Ink));

@@ -1,7 +1,9 @@
-//! Two-phase commit in `cluster`: the participants stand on an orbit, and each that commits moves to the next one's place.
+//! Two-phase commit in the `cluster` instrument. The participants are placed on an orbit, and each one that
+//! commits moves to the next participant's position.
 //!
-//! The movement illustrates the decisions. So two collide exactly if one has committed and another has aborted.
-//! While a participant is absent, nobody moves. With `start = together`, nobody does before the last decision.
+//! The movement illustrates the decisions: a collision occurs exactly when one participant has committed and
+//! another has aborted. Nobody moves while a participant is hidden. With `start = together`, nobody moves
+//! before the last decision.
 
 use std::f64::consts::TAU;
 
@@ -17,14 +19,14 @@ use crate::shape::{Point, Style};
 use crate::stage::icons::arc;
 use crate::theme::{Colour, Tone};
 
-/// The coordinator's tally.
+/// The label of the card row that holds the coordinator's vote tally.
 pub(super) const VOTES: &str = "yes votes";
 
 const ABORT: Tone = Tone::Stage(Colour::Azure);
-/// How long a move takes, in nanoseconds.
+/// Time that a participant takes to move to the next position, in nanoseconds.
 const MOVE: f64 = 900e6;
 
-/// An ellipse with evenly spaced places.
+/// An ellipse with evenly spaced positions for the participants.
 struct Orbit {
     middle: Point,
     reach: (f64, f64),
@@ -37,14 +39,15 @@ impl Orbit {
         self.middle.moved(-self.reach.0 * cos, -self.reach.1 * sin)
     }
 
-    /// The greatest share of the way from a place that keeps this distance from the next place.
+    /// Returns how far a node can move towards the next orbit position while staying `distance` pixels away
+    /// from it, as a fraction of the way.
     fn short_of(&self, place: f64, distance: f64) -> f64 {
         let mut shares = (0..100).map(|percent| f64::from(percent) / 100.0);
         shares.rfind(|share| self.at(place + share).distance(self.at(place + 1.0)) >= distance).unwrap_or(0.0)
     }
 }
 
-/// Whether a participant has committed or aborted, and when.
+/// Returns a participant's decision (`true` for commit) and its time, or `None` if it has not decided.
 fn decision(input: &Input<'_>, node: NodeId) -> Option<(bool, TrueTime)> {
     let trace = input.trace();
     let event =
@@ -58,7 +61,7 @@ pub(super) fn draw(input: &Input<'_>, coordinator: NodeId) -> Instrument {
     let (members, absent): (Vec<NodeId>, Vec<NodeId>) = nodes
         .filter(|node| input.row(*node, "vote").is_some())
         .partition(|node| input.nodes().contains(node));
-    // Two participants stand in a row with the coordinator, which needs less height.
+    // Two participants form a row with the coordinator, which needs less height.
     let tallest = if members.len() > 2 { (height / 6.0).min(22.0 + height / 15.0) } else { height / 3.3 };
     let radius = (width / 11.0).min(tallest).min(76.0);
     let down = (height / 2.0 - 1.5 * radius).min(0.42 * width);
@@ -67,7 +70,7 @@ pub(super) fn draw(input: &Input<'_>, coordinator: NodeId) -> Instrument {
     let decisions: Vec<_> = members.iter().map(|node| decision(input, *node)).collect();
     // The time of the last decision, once all have decided.
     let last = decisions.iter().try_fold(TrueTime::ZERO, |last, own| Some(last.max((*own)?.1)));
-    // A run may end with its last decision, so a still picture shows where they come to rest.
+    // A run may end at its last decision, so a still picture shows the participants' final positions.
     let is_settled = input.view.speaks && last.is_some();
     let made = |own: TrueTime| {
         let start = if input.spec.option("start").is_some() { last } else { Some(own) };
@@ -116,7 +119,7 @@ pub(super) fn draw(input: &Input<'_>, coordinator: NodeId) -> Instrument {
         board.pen.class("cluster-collision");
         board.pen.burst(at, (2.1 * radius).min(at.y).min(height - at.y));
     }
-    // All discs first, since one that collides reaches below its neighbour's tag.
+    // Draw all discs first, because a colliding disc extends underneath its neighbour's tag.
     for card in &cards {
         board.disc(card, if card.node == coordinator { Icon::Station } else { card.icon }, 0);
     }
@@ -139,7 +142,8 @@ pub(super) fn draw(input: &Input<'_>, coordinator: NodeId) -> Instrument {
     board.finish()
 }
 
-/// The arrow from a place to the next: dashed while it is a plan, green once committed, and gone once aborted.
+/// Draws the arrow from one orbit position to the next: dashed while undecided, green after a commit, and
+/// omitted after an abort.
 fn route(board: &mut Board<'_>, orbit: &Orbit, place: f64, commits: Option<bool>) {
     let style = match commits {
         Some(false) => return,
@@ -171,12 +175,12 @@ fn look(label: &str, chip: &Item) -> Cargo {
     }
 }
 
-/// A copy of the decision, without its ballot.
+/// Returns the label for a stored copy of the decision, without its ballot number.
 fn copy(item: &Item) -> String {
     say!("protocol.copy", decision = item.text.rsplit(' ').next().unwrap_or_default())
 }
 
-/// The coordinator with its votes and its decision. Returns its state in words.
+/// Draws the coordinator's votes and decision, and returns a text description of its state.
 fn hub(board: &mut Board<'_>, card: &NodeCard) -> Vec<String> {
     let (node, mut states) = (card.node, Vec::new());
     if card.status != NodeStatus::Down {
@@ -196,7 +200,8 @@ fn hub(board: &mut Board<'_>, card: &NodeCard) -> Vec<String> {
     states
 }
 
-/// A participant, with a padlock while it is in doubt. Returns its state in words.
+/// Draws a participant's state, with a padlock while it is in doubt, and returns a text description of that
+/// state.
 fn participant(board: &mut Board<'_>, card: &NodeCard) -> Vec<String> {
     let node = card.node;
     let state = match decision(board.input, node) {
