@@ -1,35 +1,38 @@
-//! What was painted, as a list: each mark, label, band and callout with its box, whether that lies inside the picture, and
-//! what covers it.
+//! Lists the elements of a drawing (markers, labels, bands and callouts), each with its bounding box, whether
+//! it is inside the picture, and what covers it.
 //!
-//! For tests of pictures that must show something: whoever reads the list needs no eyes. Must not know what a part means.
+//! Tests use the list to check that something is visible without rendering an image. Must not depend on what
+//! an element means.
 
 use std::fmt;
 
 use crate::shape::{Drawing, Figure, Point, Shape, Style};
 
-/// A thing in a picture.
+/// One element of a drawing, with its bounding box and visibility.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Part {
-    /// What it is: `event`, `arrow`, `label`, `stamp`, `callout`, `breach`, `state`, `belief`, `lane`, `legend` …
+    /// The element's class, such as `event`, `arrow`, `label`, `stamp`, `callout`, `breach`, `state`,
+    /// `belief`, `lane` or `legend`.
     pub class: &'static str,
-    /// Which kind of it: of an event `send`, of an arrow `lost`; may be empty.
+    /// The subtype within the class, such as `send` for an event or `lost` for an arrow. May be empty.
     pub kind: &'static str,
-    /// The text that is written, else what it is called in speech.
+    /// The element's visible text, or its accessible name if it has no text.
     pub says: String,
-    /// The upper left corner of its box, in pixels of the picture.
+    /// The top-left corner of the bounding box, in pixels.
     pub at: Point,
-    /// How wide the box is.
+    /// The width of the bounding box, in pixels.
     pub width: f64,
-    /// How high.
+    /// The height of the bounding box, in pixels.
     pub height: f64,
-    /// Whether the box lies inside the visible part of the picture.
+    /// Whether the bounding box lies entirely inside the visible picture.
     pub is_inside: bool,
-    /// What covers more than a third of it, by its text or name.
+    /// The text or name of an element that covers more than a third of this one, if any.
     pub covered_by: Option<String>,
 }
 
 impl fmt::Display for Part {
-    /// `event local “S · 3 does “burned 1”…” at 520 141, 10 × 10`, and behind it what is wrong, if anything.
+    /// Formats the element like `event send “a” at 45 45, 10 × 10`, followed by `OUTSIDE` or `COVERED` if
+    /// either applies.
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { class, kind, says, at, width, height, .. } = self;
         let kind = if kind.is_empty() { String::new() } else { format!(" {kind}") };
@@ -41,7 +44,7 @@ impl fmt::Display for Part {
     }
 }
 
-/// A box on the screen: its upper left and its lower right corner.
+/// A rectangle, given by its top-left and bottom-right corners.
 #[derive(Clone, Copy, Debug)]
 struct Area(Point, Point);
 
@@ -56,7 +59,7 @@ impl Area {
         (self.1.x - self.0.x).max(0.0) * (self.1.y - self.0.y).max(0.0)
     }
 
-    /// How much of it another one covers, from 0 to 1.
+    /// Returns the fraction of this rectangle that `other` covers, from 0 to 1.
     fn share_below(self, other: Self) -> f64 {
         let low = Point::new(self.0.x.max(other.0.x), self.0.y.max(other.0.y));
         let high = Point::new(self.1.x.min(other.1.x), self.1.y.min(other.1.y));
@@ -64,9 +67,9 @@ impl Area {
     }
 }
 
-/// Everything in a drawing that has a text or a name, from the lowest to the uppermost.
+/// Returns every element of `drawing` that has a text or a name, from back to front.
 pub fn of(drawing: &Drawing) -> Vec<Part> {
-    // Only texts, marks and filled areas hide what is below them; lines and faint areas let it be seen.
+    // Only text, markers and opaque areas hide what is below them; lines and translucent areas do not.
     let all =
         || drawing.layers.iter().enumerate().flat_map(|(layer, all)| all.iter().map(move |it| (layer, it)));
     let covers: Vec<(usize, &Figure, Area)> =
@@ -102,7 +105,7 @@ fn is_text(figure: &Figure) -> bool {
     figure.shapes.iter().all(|(shape, _)| matches!(shape, Shape::Text { .. }))
 }
 
-/// What is written, or else the name.
+/// Returns a figure's first visible text, or else its accessible name.
 fn says(figure: &Figure) -> Option<String> {
     let text = figure.shapes.iter().find_map(|(shape, _)| match shape {
         Shape::Text { text, .. } if !text.is_empty() => Some(text.clone()),
@@ -121,7 +124,7 @@ fn hides(shape: &Shape, style: &Style) -> bool {
     }
 }
 
-/// The box around those of a figure's shapes that are meant.
+/// Returns the bounding box of the figure's shapes that match the predicate, or `None` if none does.
 fn area(figure: &Figure, is_meant: impl Fn(&Shape, &Style) -> bool) -> Option<Area> {
     let meant = figure.shapes.iter().filter(|(shape, style)| is_meant(shape, style));
     meant.map(|(shape, _)| around(shape)).reduce(Area::joined)

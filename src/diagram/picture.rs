@@ -1,6 +1,6 @@
-//! The space-time diagram as plain data: what is where, how it looks, and what it is called in speech.
+//! The space-time diagram as plain data: the position, appearance and accessible name of each element.
 //!
-//! Must not know how it was laid out, nor how it is painted.
+//! Must not depend on how the diagram is laid out or painted.
 
 use lightcone_engine::base::{EventId, MessageId, NodeId};
 
@@ -8,371 +8,376 @@ use crate::frame::Frame;
 use crate::shape::{Anchor, Font, Point, Rect};
 use crate::theme::Tone;
 
-/// A space-time diagram, for one view.
+/// A laid-out space-time diagram.
 ///
-/// All places are as if the axis ran to the right; where it runs down, [`Frame::turned`] tells where on the screen
-/// they are.
+/// All coordinates assume that time runs to the right. For a vertical diagram, [`Frame::turned`] converts
+/// them to screen coordinates.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Picture {
-    /// Its measures.
+    /// The diagram's dimensions and axis scale.
     pub frame: Frame,
-    /// What it is called.
+    /// The diagram's title.
     pub title: String,
-    /// What it shows, in a few sentences.
+    /// A short text summary of the diagram.
     pub description: String,
-    /// The lanes that are in sight, from the top.
+    /// The visible lanes, from top to bottom.
     pub lanes: Vec<Lane>,
-    /// The marks along the axis.
+    /// The tick marks on the time axis.
     pub ticks: Vec<Tick>,
-    /// Areas behind everything: cones, pauses, outages, partitions, cuts.
+    /// The background areas, such as causal cones, pauses, outages, partitions and cut links.
     pub bands: Vec<Band>,
-    /// Events that stand too close to be told apart, counted.
+    /// The groups of events that are too dense to draw individually.
     pub blocks: Vec<Block>,
-    /// A shortest chain of causes between two selected events, from point to point; none where they are
-    /// concurrent.
+    /// The points of a shortest causal chain between the two selected events. Empty if they are concurrent.
     pub chain: Vec<Point>,
-    /// Messages.
+    /// The message arrows.
     pub arrows: Vec<Arrow>,
-    /// Losses that stand too close to be told apart, counted.
+    /// The groups of lost messages that are too dense to draw individually.
     pub clusters: Vec<Cluster>,
-    /// Events.
+    /// The event markers.
     pub dots: Vec<Dot>,
-    /// Texts, none of which covers another.
+    /// The text labels, which do not overlap.
     pub labels: Vec<Label>,
-    /// Lines from the labels that have no room at what they name.
+    /// The lines that connect displaced labels to the elements they describe.
     pub leaders: Vec<Leader>,
-    /// The events that break a claim.
+    /// The markers of events that violate a claim.
     pub breaches: Vec<Breach>,
-    /// The cones of the selected event.
+    /// The shaded areas for the causal past and future of the selected event.
     pub wedges: Vec<Wedge>,
-    /// The former run, drawn faintly below this one.
+    /// The previous run, if any, drawn faintly behind this one.
     pub ghost: Option<Box<Self>>,
-    /// What the marks mean.
+    /// The entries of the legend.
     pub legend: Vec<Legend>,
-    /// Where the axis is folded.
+    /// The collapsed intervals of the time axis.
     pub folds: Vec<FoldMark>,
-    /// Messages that arrived before they were sent by the clocks and that stand too close to be told apart.
+    /// The groups of messages that arrived before they were sent according to the wall clocks, and are too
+    /// dense to draw individually.
     pub backward: Vec<Cluster>,
-    /// Events that cannot be right and that stand too close to be told apart.
+    /// The groups of inconsistent log events that are too dense to draw individually.
     pub suspects: Vec<Cluster>,
-    /// The cut, if there is one.
+    /// The line that shows a cut through the lanes, if there is one.
     pub cut: Option<CutLine>,
-    /// Where the present is.
+    /// The markers of the current time.
     pub now: Vec<NowMark>,
-    /// How much is shown and how much is not.
+    /// Statistics on what is shown and what is omitted.
     pub counts: Counts,
 }
 
 impl Picture {
-    /// The box of one of its labels, on the screen.
+    /// Returns the bounding box of `label` in screen coordinates.
     pub(crate) fn box_of(&self, label: &Label) -> Rect {
         Rect::of_label(&label.text, label.font, self.frame.turned(label.at), label.anchor)
     }
 }
 
-/// A node's line through time.
+/// One node's timeline in the diagram.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Lane {
-    /// The node.
+    /// The node that the lane represents.
     pub node: NodeId,
-    /// Its name, shortened if it is long.
+    /// The node's name, truncated if it is long.
     pub text: String,
-    /// How far down.
+    /// The lane's y coordinate, in pixels.
     pub y: f64,
-    /// From where its line is drawn.
+    /// The x coordinate at which the lane's line starts.
     pub from: f64,
-    /// To where.
+    /// The x coordinate at which the lane's line ends.
     pub to: f64,
-    /// Whether it is selected, or the one whose view is shown.
+    /// Whether the lane's node is selected, or the diagram shows its point of view.
     pub is_own: bool,
-    /// What it is called in speech.
+    /// The lane's accessible name, for screen readers.
     pub name: String,
 }
 
-/// A mark along the axis.
+/// A tick mark on the time axis.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tick {
-    /// Where.
+    /// The tick's x coordinate, in pixels.
     pub x: f64,
-    /// What it says.
+    /// The tick's label.
     pub text: String,
 }
 
-/// What an area stands for.
+/// The meaning of a shaded area in the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum BandKind {
-    /// What could have caused the selected event.
+    /// The causal past of the selected event.
     Past,
-    /// What the selected event can have caused.
+    /// The causal future of the selected event.
     Future,
     /// The node was paused.
     Pause,
     /// The node was down.
     Outage,
-    /// The node was parted from others.
+    /// The node was partitioned from other nodes.
     Partition,
-    /// A link of the node was cut.
+    /// One of the node's links was cut.
     Cut,
-    /// Lanes that belong together.
+    /// A group of lanes.
     Group,
-    /// Something that is so on the node.
+    /// A state that the node was in.
     State,
-    /// Something that the node believes.
+    /// A belief that the node held.
     Belief,
-    /// What a client called, up to the answer.
+    /// A client operation, from its call to its reply.
     Operation,
-    /// What a client called and was never answered.
+    /// A client operation that has received no reply.
     Unanswered,
-    /// An operation that has no part in what is shown.
+    /// A client operation that is not involved in the consistency violation being shown.
     Aside,
-    /// When an operation may have taken effect.
+    /// An instant at which an operation may have taken effect.
     Moment,
-    /// A value that the record had all the time.
+    /// An interval throughout which a record must have held a certain value.
     Whole,
-    /// A value that the record had at some moment.
+    /// An interval in which a record must have held a certain value at some moment.
     Part,
-    /// Lanes that the node whose view it is cannot see.
+    /// Lanes that are hidden from the node whose point of view is shown.
     Unseen,
 }
 
-/// An area on a lane.
+/// A rectangular area on or between lanes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Band {
-    /// What it stands for.
+    /// What the band represents.
     pub kind: BandKind,
-    /// Its upper left corner.
+    /// The band's top-left corner.
     pub at: Point,
-    /// How wide.
+    /// The width in pixels.
     pub width: f64,
-    /// How high.
+    /// The height in pixels.
     pub height: f64,
-    /// What it is called in speech; empty for all but one of those that belong together.
+    /// The band's accessible name. If several bands show one thing, only one has a name and the rest are
+    /// empty.
     pub name: String,
 }
 
-/// How several events of a lane are drawn that stand too close to be told apart.
+/// The way to draw a group of events that are too dense to show individually.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BlockForm {
-    /// All of a stretch of the lane: a bar, the higher the more they are.
+    /// A bar for all events in an interval of the lane. More events make it taller.
     Bar,
-    /// Those of nearly one instant: one mark with their number.
+    /// A single marker with a count, for events at nearly the same instant.
     Pile,
 }
 
-/// Events of a lane that stand too close to be told apart.
+/// A group of events on one lane that are too dense to draw individually.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Block {
-    /// The lane.
+    /// The node on whose lane the block lies.
     pub node: NodeId,
-    /// The upper left corner.
+    /// The block's top-left corner.
     pub at: Point,
-    /// How wide.
+    /// The width in pixels.
     pub width: f64,
-    /// How high: more events are higher.
+    /// The height in pixels, which grows with the number of events.
     pub height: f64,
-    /// How many events it stands for.
+    /// The number of events in the block.
     pub events: u32,
-    /// The first of them.
+    /// The first event in the block.
     pub first: EventId,
-    /// The last of them.
+    /// The last event in the block.
     pub last: EventId,
-    /// Its tone, if all of its events have the same relation to the selected one.
+    /// The block's colour. It shows the causal relation to the selected event if all the block's events share
+    /// one.
     pub tone: Tone,
-    /// How it is drawn.
+    /// Whether the block is drawn as a bar or a single marker.
     pub form: BlockForm,
-    /// What it is called in speech.
+    /// The block's accessible name, for screen readers.
     pub name: String,
 }
 
-/// What became of the copy of a message that an arrow shows.
+/// The outcome of the packet that an arrow represents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ArrowKind {
-    /// It arrived.
+    /// The message arrived.
     Arrived,
-    /// It arrived with other bits than it set out with.
+    /// The message arrived with altered contents.
     Corrupted,
-    /// It arrived though no node had sent it.
+    /// The message arrived although no node had sent it.
     Injected,
-    /// It is under way.
+    /// The message is in flight.
     InFlight,
-    /// It has reached its receiver, which is paused or busy.
+    /// The message has reached its receiver, which is paused or busy.
     Waiting,
-    /// It was lost.
+    /// The message was lost.
     Lost,
-    /// Its other end is not in this picture.
+    /// The message's other end is not shown in this diagram.
     Stub,
-    /// Its other end has no lane: it comes from outside or goes there.
+    /// The message comes from or goes to something outside the system, which has no lane.
     Outside,
-    /// It brought news of a shown lane by way of hidden ones: the arrow begins there and not at its send.
+    /// An indirect dependency through hidden lanes. The arrow starts at the cause on a visible lane, not at
+    /// the message's send.
     Through,
 }
 
-/// One copy of a message.
+/// The arrow for one copy of a message.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Arrow {
-    /// The message.
+    /// The message that the arrow represents.
     pub message: MessageId,
-    /// Which copy of it; 0 is the original.
+    /// The copy number: 0 for the original message, higher for duplicates.
     pub copy: u16,
-    /// What became of it.
+    /// The packet's outcome, such as arrived or lost.
     pub kind: ArrowKind,
-    /// Its send, where that is known.
+    /// The send event, if known.
     pub sent: Option<EventId>,
-    /// Its receive, if it has one in this picture.
+    /// The receive event, if the diagram has one.
     pub received: Option<EventId>,
-    /// Where it begins, cut off at the edge of the picture.
+    /// The arrow's start, clipped to the picture.
     pub from: Point,
-    /// Where it passes on its way; a message to oneself makes a turn.
+    /// An intermediate point at which the arrow bends, as for a node's message to itself.
     pub via: Option<Point>,
-    /// Where it ends, cut off at the edge of the picture.
+    /// The arrow's end, clipped to the picture.
     pub to: Point,
-    /// Whether its end is inside, so that it gets a head or a cross.
+    /// Whether the arrow ends inside the picture, and so gets an arrowhead or a cross.
     pub has_tip: bool,
-    /// Its tone.
+    /// The arrow's colour.
     pub tone: Tone,
-    /// Whether it is selected.
+    /// Whether the message is selected.
     pub is_selected: bool,
-    /// Whether the receiver's wall clock showed less than the sender's, and that is pointed out.
+    /// Whether the arrow is highlighted because, by the wall clocks, it arrived before it was sent.
     pub is_backward: bool,
-    /// Whether one of its ends cannot be right, so that it may not be so itself.
+    /// Whether the send or receive is an inconsistent log event, so that the arrow may be wrong.
     pub is_suspect: bool,
-    /// What it is called in speech.
+    /// The arrow's accessible name, for screen readers.
     pub name: String,
 }
 
 impl Arrow {
-    /// Whether it shows a message of the run between two lanes, on which a tap can act.
+    /// Returns whether the arrow shows a real message between two visible lanes, which the user can act on by
+    /// tapping.
     #[doc(hidden)]
     pub fn is_whole(&self) -> bool {
         !matches!(self.kind, ArrowKind::Stub | ArrowKind::Outside | ArrowKind::Through | ArrowKind::Injected)
     }
 }
 
-/// Losses, or other things gone wrong, that stand too close to be told apart.
+/// A counted group of losses or other anomalies that are too dense to draw individually.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Cluster {
-    /// The lane: of a loss the sender's.
+    /// The node on whose lane the cluster is drawn. For lost messages, this is the sender.
     pub node: NodeId,
-    /// Where.
+    /// The cluster's position in pixels.
     pub at: Point,
-    /// How many it stands for.
+    /// The number of losses or other anomalies in the cluster.
     pub losses: u32,
-    /// What it is called in speech.
+    /// The cluster's accessible name, for screen readers.
     pub name: String,
 }
 
-/// The kind of an event's mark. Crashes, restarts, pauses and clock steps bear a sign; all others are dots.
+/// The kind of an event's marker. Crashes, restarts, pauses and clock steps have a symbol; all other events
+/// are drawn as dots.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Mark {
-    /// A send.
+    /// The marker of a send event.
     Disc,
-    /// A receive.
+    /// The marker of a receive event.
     Ring,
-    /// A local event.
+    /// The marker of a local event.
     Diamond,
-    /// A timer.
+    /// The marker of an expired timer.
     Hourglass,
-    /// A decision.
+    /// The marker of a decision.
     Star,
-    /// A write to the disk.
+    /// The marker of a disk write.
     Square,
-    /// A crash.
+    /// The marker of a crash.
     Cross,
-    /// A restart.
+    /// The marker of a restart.
     Triangle,
-    /// A pause.
+    /// The marker of a pause.
     Bars,
-    /// A resume.
+    /// The marker of a node resuming after a pause.
     HollowTriangle,
-    /// A step of the wall clock.
+    /// The marker of a jump in the wall clock.
     Face,
 }
 
-/// An event.
+/// The marker of one event.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Dot {
-    /// The event.
+    /// The event that the marker represents.
     pub event: EventId,
-    /// Where.
+    /// The marker's position in pixels.
     pub at: Point,
-    /// Its form.
+    /// The marker's shape.
     pub mark: Mark,
-    /// Its tone.
+    /// The marker's colour.
     pub tone: Tone,
-    /// Whether it is selected.
+    /// Whether the event is selected.
     pub is_selected: bool,
-    /// Whether it is the second event, compared with the selected one.
+    /// Whether the event is the second selection, which is compared with the first.
     pub is_second: bool,
-    /// Whether it has the keyboard's focus.
+    /// Whether the event has keyboard focus.
     pub is_focused: bool,
-    /// Whether something about it cannot be right.
+    /// Whether the event is inconsistent with the rest of its imported log.
     pub is_suspect: bool,
-    /// What it is called in speech.
+    /// The event's accessible name, for screen readers.
     pub name: String,
 }
 
-/// A text.
+/// A positioned text label.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Label {
-    /// The point on its base line where it is anchored.
+    /// The anchor point on the text's baseline.
     pub at: Point,
-    /// What it says.
+    /// The label's text.
     pub text: String,
-    /// How it is anchored.
+    /// The text's horizontal alignment relative to `at`.
     pub anchor: Anchor,
-    /// Its letters.
+    /// The label's font.
     pub font: Font,
-    /// Its tone.
+    /// The label's colour.
     pub tone: Tone,
-    /// What a click on it means.
+    /// The element that a click on the label refers to, if any.
     pub hit: Option<crate::Hit>,
 }
 
-/// A thin line from a text to what it names.
+/// A thin line from a label to the element that it describes.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Leader {
-    /// Its end at the text.
+    /// The endpoint at the label.
     pub from: Point,
-    /// Its other end.
+    /// The endpoint at the labelled element.
     pub to: Point,
-    /// The text's tone.
+    /// The line's colour, which matches its label.
     pub tone: Tone,
 }
 
-/// An event that breaks a claim.
+/// The marker of an event that violates a claim.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Breach {
-    /// The event.
+    /// The violating event.
     pub event: EventId,
-    /// Where.
+    /// The marker's position in pixels.
     pub at: Point,
-    /// The event that it contradicts, and itself; empty without such an event.
+    /// The positions of the contradicted event and of this marker. Empty if no other event is involved.
     pub bracket: Vec<Point>,
-    /// Its colour.
+    /// The marker's colour.
     pub tone: Tone,
-    /// What it is called in speech.
+    /// The marker's accessible name, for screen readers.
     pub name: String,
 }
 
-/// The area between the lanes that a cone covers.
+/// The polygon that shades an event's causal past or future between the lanes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Wedge {
-    /// [`BandKind::Past`] or [`BandKind::Future`].
+    /// Which cone this is: [`BandKind::Past`] or [`BandKind::Future`].
     pub kind: BandKind,
-    /// Its corners.
+    /// The polygon's vertices.
     pub corners: Vec<Point>,
 }
 
-/// Something whose meaning a legend tells.
+/// A symbol that the legend explains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sign {
-    /// The mark of an event.
+    /// The marker of a single event.
     Event(Mark),
-    /// The mark of several.
+    /// The marker of several nearly simultaneous events.
     Pile,
-    /// The line of a message, or of a copy of it.
+    /// The line of a message with the given outcome and copy number.
     Message(ArrowKind, u16),
-    /// An area on a lane.
+    /// A shaded area on a lane.
     Band(BandKind),
     /// The dashed line of a reply.
     Reply,
@@ -381,103 +386,106 @@ pub enum Sign {
 /// An entry of the legend.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Legend {
-    /// What it is about.
+    /// The symbol being explained.
     pub sign: Sign,
-    /// What that means.
+    /// The text that explains the symbol.
     pub says: &'static str,
-    /// Where it begins, on the base line of its word. Other than elsewhere, this is a place of the screen.
+    /// The entry's left end, on its text baseline. Unlike other positions in the picture, this is in screen
+    /// coordinates.
     pub at: Point,
 }
 
-/// Where the present is: one line across, or one for each lane by its own clock.
+/// A line that marks the current time. It crosses all lanes, or just one if each lane follows its own clock.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NowMark {
-    /// Where.
+    /// The line's x coordinate, in pixels.
     pub x: f64,
-    /// Where the line begins.
+    /// The y coordinate of the line's top end.
     pub top: f64,
-    /// Where it ends.
+    /// The y coordinate of the line's bottom end.
     pub bottom: f64,
 }
 
-/// Where the axis is folded.
+/// The marker of a collapsed interval of the time axis.
 #[derive(Clone, Debug, PartialEq)]
 pub struct FoldMark {
-    /// From where.
+    /// The x coordinate at which the collapsed interval starts.
     pub from: f64,
-    /// To where.
+    /// The x coordinate at which the collapsed interval ends.
     pub to: f64,
-    /// How much is folded: `26 s`.
+    /// The length of the collapsed interval, such as `26 s`.
     pub text: String,
-    /// What it is called in speech.
+    /// The marker's accessible name, for screen readers.
     pub name: String,
 }
 
-/// A cut through the lanes.
+/// The line that shows a cut, which divides each lane's events into included and excluded ones.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CutLine {
-    /// Where it crosses each lane in sight, from the top.
+    /// The points at which the cut crosses the visible lanes, from top to bottom.
     pub handles: Vec<Handle>,
-    /// Messages that break it, as far as they are drawn.
+    /// The drawn messages that make the cut inconsistent. There may be more that are not drawn.
     pub breaking: Vec<Breaking>,
-    /// How many messages break it; none if it is consistent.
+    /// The number of messages that make the cut inconsistent; 0 for a consistent cut.
     pub breaches: usize,
-    /// What it is called in speech.
+    /// The cut's accessible name, for screen readers.
     pub name: String,
 }
 
-/// Where a cut crosses a lane.
+/// The drag handle at which a cut crosses a lane.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Handle {
-    /// The lane.
+    /// The node on whose lane the handle lies.
     pub node: NodeId,
-    /// Where.
+    /// The handle's position in pixels.
     pub at: Point,
-    /// How many of the lane's events are inside.
+    /// The number of the lane's events that the cut includes.
     pub inside: u32,
 }
 
-/// A message that breaks a cut.
+/// A message that makes a cut inconsistent, with its position in the diagram.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Breaking {
-    /// The message.
+    /// The message that is received inside the cut but sent outside it.
     pub message: MessageId,
-    /// Its send, outside.
+    /// The position of the send event, which is outside the cut.
     pub from: Point,
-    /// The receive, inside.
+    /// The position of the receive event, which is inside the cut.
     pub to: Point,
-    /// What it is called in speech.
+    /// The message's accessible name, for screen readers.
     pub name: String,
 }
 
-/// How much of what is in the window is shown, and how.
+/// Counts of the elements in the visible range, and of those that were merged or omitted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
-    /// Events on the lanes in sight, within the window: those drawn one by one and those in blocks.
+    /// The number of events on visible lanes in the visible range, whether drawn individually or in blocks.
     pub events: usize,
-    /// Those of them that stand in blocks.
+    /// The number of visible events that are merged into blocks.
     pub in_blocks: usize,
-    /// Words of events and messages that found no room.
+    /// The number of event and message labels omitted for lack of space.
     pub unsaid: usize,
-    /// Events of them whose stamp found no room; 0 while stamps are off.
+    /// The number of visible events whose timestamp did not fit; 0 if timestamps are off.
     pub unstamped: usize,
-    /// Messages with something to show in the window, on lanes in sight.
+    /// The number of messages on visible lanes that lie at least partly in the visible range.
     pub messages: usize,
-    /// Whether that number is a guess from a sample: of very many messages, where some lanes are out of sight.
+    /// Whether `messages` is estimated from a sample. This happens when there are very many messages and some
+    /// lanes are not visible.
     pub is_about: bool,
-    /// Of how many messages one is drawn; 1 when all are.
+    /// The sampling ratio: one message in this many is drawn, so 1 means all.
     pub one_of: usize,
-    /// Losses in the window, each drawn or counted in a cluster.
+    /// The number of lost messages in the visible range, whether drawn individually or in clusters.
     pub losses: usize,
-    /// Messages received in the window that by the clocks arrived before they were sent, drawn or counted; 0
-    /// while the overlay for them is off.
+    /// The number of messages received in the visible range that, by the wall clocks, arrived before they
+    /// were sent. It includes clustered ones, and is 0 if the `wall-order` overlay is off.
     pub backward: usize,
-    /// Events in the window that cannot be right, drawn or counted; 0 while the overlay for them is off.
+    /// The number of inconsistent log events in the visible range, including clustered ones; 0 if the
+    /// `suspects` overlay is off.
     pub suspects: usize,
-    /// Events in the past of the selected one, in the whole run.
+    /// The number of events in the selected event's causal past, over the whole run.
     pub past: usize,
-    /// Events in its future.
+    /// The number of events in the selected event's causal future.
     pub future: usize,
-    /// Events that are concurrent with it.
+    /// The number of events concurrent with the selected event.
     pub concurrent: usize,
 }

@@ -1,6 +1,8 @@
-//! Finds room for labels. A `Field` holds what is in a picture: solids forbid a place, and arrows make it dear.
+//! Finds positions for labels. A `Field` records what a picture contains: occupied areas rule out a position,
+//! and obstacles such as arrows add to its cost.
 //!
-//! Callers list the places to try, and decide what becomes of a label without a clean one. All is in pixels of the screen.
+//! Callers supply the candidate positions, and decide what to do with a label that has no clear one. All
+//! coordinates are screen pixels.
 
 mod badges;
 mod leaders;
@@ -10,63 +12,69 @@ pub(crate) use self::badges::{BADGE, add_clear_badges, badge};
 use crate::hit::{Hit, to_segment};
 use crate::shape::{Anchor, Drawing, Font, Point, Rect, Shape};
 
-/// The cost of a place at which a label misleads. Lesser costs only rank clean places.
+/// Cost of a position at which a label would be misleading. Lower costs only rank acceptable positions.
 pub(crate) const FLAW: f64 = 200.0;
-/// The cost of a place that is only a little nearer to its own arrow than to another. A short leader is better.
+/// Cost of a position that is only slightly closer to the label's own arrow than to another. A short leader
+/// line costs less.
 pub(crate) const DOUBT: f64 = 150.0;
-/// The cost of hiding nearly all of one's own arrow, and the length that should stay in sight.
+/// The cost of a label that hides nearly all of its own arrow, and the arrow length in pixels that should
+/// stay visible.
 const HIDDEN: (f64, f64) = (40.0, 22.0);
-/// How far from its arrow a label may stand, and how much farther it keeps from the others.
+/// Maximum distance from a label to its arrow, in pixels. Other arrows should be at least `MARGIN` further
+/// away.
 const MAX_OFF: f64 = 10.5;
 const MARGIN: f64 = 3.0;
-/// The height of a row of the index: about that of a label, so that each touches one or two.
+/// Row height of the spatial index, in pixels. It is about a label's height, so each label touches one or two
+/// rows.
 const ROW: f64 = 20.0;
-/// How much room is left beside a label.
+/// Horizontal padding on each side of a label, in pixels.
 const ROOM: f64 = 2.0;
 
-/// What a label should not cover.
+/// Something that a label should avoid covering.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Obstacle {
-    /// An arrowhead.
+    /// The bounding box of an arrowhead.
     Head(Rect),
-    /// A straight piece of an arrow, and its message.
+    /// A straight segment of an arrow, with the message that it belongs to.
     Arrow(Point, Point, Option<Hit>),
-    /// Another line, and the cost of covering it.
+    /// A line other than an arrow, with the cost of covering it.
     Line(Point, Point, f64),
-    /// An area, the cost of covering it, and who may do so for nothing.
+    /// An area, the cost of covering it, and its owner, whose labels may cover it at no cost.
     Area(Rect, f64, Option<Hit>),
 }
 
-/// A label that looks for room.
+/// The size and owner of a label that needs a position.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Wish<'a> {
     pub size: (f64, f64),
-    /// The message or event that it belongs to.
+    /// The message or event that the label belongs to.
     pub owner: Option<Hit>,
-    /// The arrows that it names. It may lie on them, and must be nearer to one of them than to any other.
+    /// The arrows that the label describes. It may cover them, and must be closer to one of them than to any
+    /// other arrow.
     pub arrows: &'a [Hit],
-    /// Whether it moves with its message, and so passes over arrows.
+    /// Whether the label moves with its message, and may therefore pass over arrows.
     pub is_passing: bool,
 }
 
-/// What is in a picture.
+/// A map of a picture's occupied areas and obstacles, used to position labels.
 #[derive(Debug)]
 pub(crate) struct Field {
     width: f64,
     height: f64,
-    /// The solids, by how far down they are.
+    /// The occupied areas, bucketed by y coordinate.
     rows: Vec<Vec<Rect>>,
     obstacles: Vec<Obstacle>,
 }
 
 impl Field {
-    /// An empty picture of this size.
+    /// Creates an empty obstacle map for a picture of the given size.
     pub(crate) fn new(width: f64, height: f64) -> Self {
         let rows = (height.clamp(0.0, 20_000.0) / ROW) as usize + 2;
         Self { width, height, rows: vec![Vec::new(); rows], obstacles: Vec::new() }
     }
 
-    /// What a drawing holds so far: its texts and marks as solids, its arrows, and the boxes of its labels.
+    /// Creates an obstacle map from a drawing. Texts and markers become occupied areas; arrows and label
+    /// boxes become obstacles.
     pub(crate) fn of(drawing: &Drawing) -> Self {
         let mut field = Self::new(drawing.width, drawing.height);
         for figure in drawing.layers.iter().flatten() {
@@ -97,19 +105,20 @@ impl Field {
         self.obstacles.push(obstacle);
     }
 
-    /// Adds a solid, whether its area is free or not.
+    /// Marks `area` as occupied, without checking that it is free.
     pub(crate) fn fill(&mut self, area: Rect) {
         for row in self.rows_of(area) {
             self.rows[row].push(area);
         }
     }
 
-    /// The same for the square around a mark.
+    /// Marks the square that extends `reach` pixels from `at` in each direction as occupied.
     pub(crate) fn block(&mut self, at: Point, reach: f64) {
         self.fill(Rect::around(at, (2.0 * reach, 2.0 * reach)));
     }
 
-    /// Takes the room for a text on its base line, if it is free and inside the picture.
+    /// Reserves the area of a text whose baseline is anchored at `at`, if it is free and inside the picture.
+    /// Returns whether it was reserved.
     pub(crate) fn take(&mut self, text: &str, font: Font, at: Point, anchor: Anchor) -> bool {
         let area = Rect::of_label(text, font, at, anchor);
         let is_free = self.has_room(area);
@@ -119,7 +128,7 @@ impl Field {
         is_free
     }
 
-    /// Whether an area lies inside the picture, and clear of all solids.
+    /// Returns whether `area` lies inside the picture and overlaps no occupied area.
     pub(crate) fn has_room(&self, area: Rect) -> bool {
         let wide = area.grown(ROOM, 0.0);
         let is_inside =
@@ -133,7 +142,7 @@ impl Field {
         row(area.y)..=row(area.bottom())
     }
 
-    /// The cost of what a label would cover.
+    /// Returns the total cost of the obstacles that a label in `area` would cover.
     pub(crate) fn covered(&self, area: Rect, wish: &Wish<'_>) -> f64 {
         let cost = |obstacle: &Obstacle| match *obstacle {
             Obstacle::Area(own, cost, owner)
@@ -157,7 +166,8 @@ impl Field {
         self.obstacles.iter().map(cost).sum()
     }
 
-    /// The cost of a label's distance from its arrows: a flaw where another is as near, and endless where it is far.
+    /// Returns the cost of a label's distance from its own arrows. It is `FLAW` if another arrow is as close,
+    /// and infinite if the label is too far away.
     pub(crate) fn stray(&self, area: Rect, wish: &Wish<'_>) -> f64 {
         if wish.arrows.is_empty() || wish.is_passing {
             return 0.0;
@@ -167,7 +177,8 @@ impl Field {
             _ => None,
         });
         let Some((start, end, _)) = arrows.clone().find(|arrow| arrow.2) else { return 0.0 };
-        // A prompt reply runs back along its request. Their chips differ in form, and may stand on either side.
+        // An immediate reply runs back along its request. Their chips look different, so either may go on
+        // either side.
         let runs_back = |from: Point, to: Point| {
             let (way, back) = (start.direction(end), from.direction(to));
             way.x * back.x + way.y * back.y < -0.99 && to_segment(from.toward(to, 0.5), start, end) < 2.5
@@ -190,7 +201,8 @@ impl Field {
         }
     }
 
-    /// The first of the cheapest free places for a label's middle, with its cost.
+    /// Returns the cheapest free position among the candidate centres `middles`, with its cost. Ties go to
+    /// the earliest candidate.
     pub(crate) fn best(&self, wish: &Wish<'_>, middles: &[Point]) -> Option<(Point, f64)> {
         let (mut best, mut least) = (None, f64::INFINITY);
         for &middle in middles {
@@ -226,7 +238,8 @@ fn distance(area: Rect, from: Point, to: Point) -> f64 {
     corners.into_iter().flatten().chain(ends).fold(f64::INFINITY, f64::min)
 }
 
-/// Middles for a label of a size along an arrow: with a corner on it, then just beside it, then behind its tail.
+/// Returns candidate centres for a label of the given size: first touching the arrow with a corner, then just
+/// beside it, then beyond its tail.
 pub(crate) fn beside_arrow(from: Point, to: Point, (width, height): (f64, f64)) -> Vec<Point> {
     let way = from.direction(to);
     let clear = (way.y.abs() * width + way.x.abs() * height) / 2.0;

@@ -1,16 +1,21 @@
-//! Pauses, outages, partitions and cuts, as areas on the lanes that they hit.
+//! Shows pauses, outages, partitions and cut links on the affected lanes.
 //!
 //! # What it does
-//! Draws a pause or an outage on its lane, a partition or a firewall as a hatched wall between lanes, and a cut link as a
-//! broken wire beside the cards.
+//!
+//! Draws a pause or an outage as a band on its lane, a partition or firewall as a hatched wall between lanes,
+//! and a cut link as a broken wire beside the cards.
 //!
 //! # The assumption it breaks
-//! That silence means something: a paused node, a dead one and a parted one are equally silent.
+//!
+//! Silence reveals what went wrong. In fact, a paused node, a crashed node and a partitioned node are equally
+//! silent.
 //!
 //! # What to look for
-//! What the other lanes do meanwhile, and what comes at once when it is over.
+//!
+//! What the other nodes do in the meantime, and the burst of events when the fault ends.
 //!
 //! # Sources
+//!
 //! Bailis and Kingsbury 2014, "The network is reliable"; Thompson 2014, "GC pauses"; Gilbert and Lynch 2002
 //! on partitions.
 
@@ -37,13 +42,13 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-/// So many spans are drawn at most; where there are more, the longest are.
+/// Maximum number of pauses, outages and partitions drawn. If there are more, the longest are chosen.
 const MAX_SPANS: usize = 80;
-/// The least length of a span that has just begun, in pixels.
+/// Minimum drawn length of a span that starts at the current instant, in pixels.
 const JUST_BEGUN: f64 = 12.0;
 
 fn draw(sheet: &mut Sheet<'_>) {
-    // Nobody inside can tell a pause or a partition from a slow network.
+    // No node can distinguish a pause or a partition from a slow network.
     if !sheet.is_outside() {
         return;
     }
@@ -76,7 +81,8 @@ fn is_in_sight(sheet: &Sheet<'_>, span: &Span) -> bool {
         }
 }
 
-/// Where a span ends in the picture, and whether it goes on from there: at the present, or at the end of the window.
+/// Returns a span's end time, limited to the current time and the visible range, and whether the span
+/// continues beyond it.
 fn end(sheet: &Sheet<'_>, span: &Span) -> (TrueTime, bool) {
     let last = wires::last_instant(sheet.source, sheet.view, &sheet.frame);
     span.to.filter(|to| *to <= last).map_or((last, true), |to| (to, false))
@@ -86,7 +92,8 @@ fn length(sheet: &Sheet<'_>, span: &Span) -> Duration {
     end(sheet, span).0.since(span.from)
 }
 
-/// Where the walls of a partition stand: between each two lanes that it parts.
+/// Returns the y coordinates of a partition's walls, one between each pair of adjacent lanes that it
+/// separates.
 pub(super) fn walls(sheet: &Sheet<'_>, span: &Span) -> Vec<f64> {
     let is_inside = |row: &Row| span.nodes.contains(&row.node);
     let parted = sheet.rows.windows(2).filter(|pair| is_inside(&pair[0]) != is_inside(&pair[1]));
@@ -113,12 +120,12 @@ fn draw_walls(sheet: &mut Sheet<'_>, span: &Span, (from, to): (f64, f64)) {
     let half = (0.14 * frame.gap).min(if frame.is_vertical { 8.0 } else { 13.0 });
     let mut middles = walls(sheet, span);
     if middles.is_empty() {
-        // All lanes in sight are on one side.
+        // All visible lanes are on the same side of the partition.
         let last = sheet.rows.last().map_or(0.0, |row| row.y);
         middles.push((last + 0.4 * frame.gap.min(120.0)).min(frame.height - half - 2.0));
     }
     let (kind, width) = (BandKind::Partition, to - from);
-    // Two groups that are parted from each other share their wall.
+    // Two groups that are partitioned from each other share one wall.
     let bands = &sheet.picture.bands;
     middles.retain(|y| {
         !bands.iter().any(|it| (it.kind, it.at, it.width) == (kind, Point::new(from, y - half), width))
@@ -155,8 +162,8 @@ fn name_wall(sheet: &mut Sheet<'_>, span: &Span, (from, to): (f64, f64), y: f64)
     }
 }
 
-/// From where to where a span reaches on these lanes, cut to the window. Away from true time a span has no
-/// place of its own, so that it reaches from the first event that it holds to the last.
+/// Returns the visible x range of a span on the lanes of `nodes`, if any. On axes other than true time, it
+/// extends from the first to the last event during the span.
 fn extent(sheet: &Sheet<'_>, span: &Span, nodes: &[NodeId]) -> Option<(f64, f64)> {
     let frame = sheet.frame;
     let trace = sheet.source.trace;
@@ -164,7 +171,7 @@ fn extent(sheet: &Sheet<'_>, span: &Span, nodes: &[NodeId]) -> Option<(f64, f64)
         Axis::TrueTime => {
             let to = span.to.unwrap_or(sheet.view.present(trace.now()));
             let (from, to) = (frame.x(span.from.0 as f64), frame.x(to.0 as f64));
-            // What was done by hand just now is seen before any time has passed.
+            // A fault that the user has just injected must be visible before any time passes.
             (from, if span.to.is_none() && span.from == trace.now() { to.max(from + JUST_BEGUN) } else { to })
         }
         Axis::Causal | Axis::Lamport | Axis::Wall => {
@@ -187,7 +194,7 @@ fn held(sheet: &Sheet<'_>, node: NodeId, span: &Span) -> Option<(f64, f64)> {
     Some((sheet.x(EventId(events[0])), sheet.x(EventId(*events.last()?))))
 }
 
-/// `paused 16 s`, `cut off: S22, S23`.
+/// Returns a span's description, such as `paused 16 s` or `cut off: S22, S23`.
 fn says(sheet: &Sheet<'_>, span: &Span) -> String {
     let trace = sheet.source.trace;
     let names: Vec<&str> = span.nodes.iter().map(|&node| trace.shown_name(node)).collect();
@@ -206,10 +213,9 @@ fn says(sheet: &Sheet<'_>, span: &Span) -> String {
     lasting(sheet, span, what, between)
 }
 
-/// What it is, and how long it lasts.
+/// Appends the span's duration, if it has one, to the description `what`, separated by `between`.
 fn lasting(sheet: &Sheet<'_>, span: &Span, what: String, between: &str) -> String {
-    // Where nobody has said when anything happened, nothing lasts so and so long. Nor does a span in a counterexample,
-    // whose steps take no time.
+    // There are no durations in a trace without timestamps, or in a counterexample, whose steps take no time.
     if sheet.source.trace.is_timeless() || length(sheet, span) == Duration::ZERO {
         return what;
     }

@@ -1,17 +1,22 @@
-//! The chosen clock's stamps beside the events.
+//! Shows the selected clock's timestamps beside the events.
 //!
 //! # What it does
-//! Writes each event's stamp beside its mark, as many as find room, the selected event's first. Events of one node and one
-//! instant share a stamp that is the same.
+//!
+//! Labels as many events with their timestamps as space allows, starting with the selected event.
+//! Simultaneous events on one node share a label if their timestamps are equal.
 //!
 //! # The assumption it breaks
-//! That one number can tell the order of events on different machines.
+//!
+//! A single number can give the order of events on different machines.
 //!
 //! # What to look for
-//! Two concurrent events with equal Lamport stamps, or the one with the smaller stamp further to the right.
+//!
+//! Two concurrent events whose Lamport timestamps are equal, or where the later event has the smaller
+//! timestamp.
 //!
 //! # Sources
-//! Lamport 1978; Fidge 1988 and Mattern 1989 for vector clocks; Kulkarni and others 2014 for hybrid ones.
+//!
+//! Lamport 1978; Fidge 1988 and Mattern 1989 for vector clocks; Kulkarni and others 2014 for hybrid clocks.
 
 use lightcone_engine::base::EventId;
 use lightcone_words::english;
@@ -32,14 +37,14 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-/// Below this distance of lanes, in pixels, a stamp could not be told to belong to its lane.
+/// Minimum lane spacing at which it is clear which lane a timestamp belongs to, in pixels.
 const MIN_GAP: f64 = 30.0;
-/// So many stamps are worked out for a picture at most; some clocks take their time.
+/// Maximum number of timestamps computed for a diagram, because some clocks are slow to evaluate.
 const MAX_STAMPS: usize = 400;
-/// With so few stamps, a lesson leaves none out.
+/// Maximum number of timestamps for which a lesson shows every one, even where space is tight.
 const MAX_NEEDED: usize = 16;
 
-/// Writes the stamps of the events that somebody speaks of, before lesser words take their room.
+/// Places the timestamps of the events in `View::named` before less important labels take the space.
 pub(crate) fn draw_named(sheet: &mut Sheet<'_>) {
     if sheet.view.shows(OVERLAY.id) {
         let dots = &sheet.picture.dots;
@@ -57,14 +62,14 @@ fn draw(sheet: &mut Sheet<'_>) {
     write(sheet, if is_close { first } else { [first, rest].concat() });
 }
 
-/// Whether an event needs no more stamp than is written already.
+/// Returns whether `event` needs no further label, because its timestamp `text` is empty or already shown.
 fn is_stamped(sheet: &Sheet<'_>, event: EventId, text: &str) -> bool {
     let spot = |event| (sheet.source.trace.node(event), sheet.x(event));
     let serves = |other| other == event || (!sheet.view.stamps_first && spot(other) == spot(event));
     text.is_empty() || sheet.stamped.iter().any(|(other, stamp)| stamp == text && serves(*other))
 }
 
-/// Writes the stamps of these of the picture's dots, and counts the events that are left without.
+/// Places timestamps beside the event markers with the given indices, and counts the events left without one.
 fn write(sheet: &mut Sheet<'_>, dots: Vec<usize>) {
     let Some(stamps) = sheet.source.stamps else { return };
     let stamp = |place: usize| (place, (stamps.of)(sheet.picture.dots[place].event));
@@ -94,7 +99,7 @@ fn write(sheet: &mut Sheet<'_>, dots: Vec<usize>) {
             .chain(aside.into_iter().filter(|_| at.y != row.y))
             .filter(|place| (least..=most).contains(&place.x));
         let need = if wanted.len() <= MAX_NEEDED { Need::Named } else { Need::Wanted };
-        // A leader could take it out of its order.
+        // A leader line could move the timestamp out of order.
         let feet: &[Point] = if sheet.staging.orders_stamps { &[] } else { &[at] };
         let tie = Tie { owner: Some(Hit::Event(event)), feet, need, ..Tie::default() };
         if let Some(label) = sheet.put_tied(stamp, &Vec::from_iter(places), tie) {
@@ -107,7 +112,8 @@ fn write(sheet: &mut Sheet<'_>, dots: Vec<usize>) {
     sheet.picture.counts.unstamped = sheet.picture.counts.events.saturating_sub(done.count());
 }
 
-/// Where the middle of an event's stamp may stand, so that the stamps of its node and instant read in their order.
+/// Returns the x range for the centre of an event's timestamp that keeps simultaneous timestamps on its node
+/// in left-to-right order.
 fn span_in_order(sheet: &Sheet<'_>, event: EventId) -> (f64, f64) {
     let (mut least, mut most) = (f64::MIN, f64::MAX);
     if !sheet.staging.orders_stamps || sheet.frame.is_vertical {

@@ -1,17 +1,22 @@
-//! What is so on a node for a while, and what it believes.
+//! Shows the states and beliefs of nodes over time.
 //!
 //! # What it does
-//! Draws as a solid band on a lane what the node's program said to have or to do for a while, and beside the lane as a
-//! broken line what it believed, each from when to when.
+//!
+//! Draws each state or activity that a node's program reports as a solid band on its lane, and each belief as
+//! a dashed line beside the lane.
 //!
 //! # The assumption it breaks
-//! That what a node believes is so: nobody tells it when that has changed.
+//!
+//! What a node believes is true. In fact, nobody tells it when things change.
 //!
 //! # What to look for
-//! A belief that goes on beside a lane on which something else is the case.
+//!
+//! A belief that continues although another lane shows that it is no longer true.
 //!
 //! # Sources
-//! The scene's own programs. Halpern and Moses 1990, "Knowledge and common knowledge in a distributed environment".
+//!
+//! The scene's own programs. Halpern and Moses 1990, "Knowledge and common knowledge in a distributed
+//! environment".
 
 use lightcone_engine::sim::{EventKind, Note, NoteKind};
 use lightcone_words::{english, say};
@@ -33,14 +38,14 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-/// So many are drawn at most.
+/// Maximum number of states and beliefs drawn.
 const MAX_NOTES: usize = 300;
-/// How far a band reaches to either side of its lane, in pixels.
+/// Half the height of a state band, in pixels.
 const HALF: f64 = 10.0;
-/// How far the first belief is from its lane, and each further one from the one before, in pixels.
+/// Distance from a lane to its first row of beliefs, in pixels. `FURTHER` is the spacing of subsequent rows.
 const FIRST: f64 = 24.0;
 const FURTHER: f64 = 21.0;
-/// How much room a belief keeps from the one before on its line, in pixels.
+/// Minimum gap between two beliefs in the same row, in pixels.
 const APART: f64 = 8.0;
 
 fn draw(sheet: &mut Sheet<'_>) {
@@ -58,11 +63,11 @@ fn draw(sheet: &mut Sheet<'_>) {
                 }
         };
         let notes: Vec<Note> = sheet.source.trace.notes().filter(is_known).collect();
-        // Where each line of beliefs is taken up to.
+        // The x coordinate up to which each row of beliefs is occupied.
         let mut lines: Vec<f64> = Vec::new();
         for note in notes {
             let Some((from, to)) = extent(sheet, &note) else { continue };
-            // What was replaced at once can't be seen, and its words would stand over those that stayed.
+            // A belief that was replaced immediately is invisible, and its label would cover its successor's.
             let is_over_at_once = note.kind == NoteKind::Belief && to - from < 1.0;
             if note.to.is_some() && (is_over_at_once || to <= sheet.frame.left) {
                 continue;
@@ -88,7 +93,7 @@ fn draw_stretch(sheet: &mut Sheet<'_>, row: Row, note: &Note, (from, to): (f64, 
     {
         name_beside(sheet, row, Text(&says, Font::Tag, Tone::Ink), (from, to));
     }
-    // Without a number, each state has a colour of its own, in the order of their first occurrence.
+    // States without a number get their colours in order of first occurrence.
     let mut states: Vec<&str> = Vec::new();
     for other in trace
         .notes()
@@ -108,18 +113,18 @@ fn draw_stretch(sheet: &mut Sheet<'_>, row: Row, note: &Note, (from, to): (f64, 
     sheet.picture.bands.push(Band { kind: BandKind::State, at, width: to - from, height: 2.0 * half, name });
 }
 
-/// How far a band on a lane reaches to either side of it.
+/// Returns half the height of a band on a lane, in pixels.
 pub(super) fn half(sheet: &Sheet<'_>) -> f64 {
     let share = if sheet.staging.is_strip { 0.47 } else { 0.3 };
     if sheet.frame.is_vertical { 6.0 } else { HALF }.min(sheet.frame.gap * share)
 }
 
-/// Writes inside a band on a lane, between its marks; says whether there was room.
+/// Places a label inside a band on a lane, between the event markers. Returns whether there was space.
 pub(super) fn name_inside(sheet: &mut Sheet<'_>, row: Row, text: Text<'_>, extent: (f64, f64)) -> bool {
     if !sheet.frame.has_ruler() {
         let Text(words, _, tone) = text;
         let (room, font) = (extent.1 - extent.0 - 16.0, Font::Small);
-        // Of `down 2 s so far` at least `down` is said.
+        // If `down 2 s so far` does not fit, show at least `down`.
         let first = words.split(' ').next().unwrap_or(words);
         let fitting = [words, first].into_iter().find(|it| font.width(it) <= room);
         if let Some(words) = fitting {
@@ -130,7 +135,8 @@ pub(super) fn name_inside(sheet: &mut Sheet<'_>, row: Row, text: Text<'_>, exten
     half(sheet) >= 7.0 && sheet.put(text, sheet.along_band(text, extent, row.y)).is_some()
 }
 
-/// Writes beside a band on a lane, on the side of the other lanes if it can; where time runs down, across it.
+/// Places a label beside a band on a lane, preferably on the side facing the other lanes. In a vertical
+/// diagram the label crosses the band.
 pub(super) fn name_beside(sheet: &mut Sheet<'_>, row: Row, text: Text<'_>, (from, to): (f64, f64)) {
     let off = if sheet.frame.is_vertical { 0.0 } else { -row.outward * (half(sheet) + 12.0) };
     let middle = Point::new(from.midpoint(to), row.y);
@@ -158,11 +164,11 @@ fn draw_belief(sheet: &mut Sheet<'_>, row: Row, note: &Note, (from, to): (f64, f
         Some(taken) => *taken = end,
         None => lines.push(end),
     }
-    // Where time runs down, the axis is to the left of the first lane.
+    // In a vertical diagram, the axis is to the left of the first lane.
     let is_at_axis = sheet.frame.is_vertical && sheet.rows[0].node == row.node;
     let side = if is_at_axis { 1.0 } else { -row.outward };
     let y = row.y + side * (FIRST + FURTHER * line as f64);
-    // A strip has no room for many lines of beliefs.
+    // A strip has no space for many rows of beliefs.
     if sheet.staging.is_strip && !(FIRST / 2.0..sheet.frame.height - FIRST / 2.0).contains(&y) {
         return;
     }
@@ -183,7 +189,7 @@ fn draw_belief(sheet: &mut Sheet<'_>, row: Row, note: &Note, (from, to): (f64, f
     });
 }
 
-/// Whether the event at which it began says the same already.
+/// Returns whether the event that started `note` is visible and already has the label `says`.
 fn is_said(sheet: &Sheet<'_>, note: &Note, says: &str) -> bool {
     let trace = sheet.source.trace;
     let has_words =
@@ -192,7 +198,8 @@ fn is_said(sheet: &Sheet<'_>, note: &Note, says: &str) -> bool {
     note.began.is_some_and(|event| trace.spoken_label(event) == says && has_words(event) && is_shown(event))
 }
 
-/// From where to where a note reaches, cut to the window. Away from true time it reaches from event to event.
+/// Returns the visible x range of a state, belief or operation, if any. On a logical axis it extends from its
+/// first event to its last.
 pub(super) fn extent(sheet: &Sheet<'_>, note: &Note) -> Option<(f64, f64)> {
     let (frame, trace) = (&sheet.frame, sheet.source.trace);
     let now = sheet.view.present(trace.now());

@@ -1,18 +1,23 @@
-//! Events of a log of which something cannot be right, and the messages at their ends.
+//! Marks inconsistent events in an imported log, and the messages that they send or receive.
 //!
 //! # What it does
-//! Rings such an event with a broken line and writes a question mark beside it; a message that it sent or received
-//! is broken too. Where there are too many to tell apart, it says how many they are.
+//!
+//! Gives each such event a dashed ring and a question mark, and draws its message dashed too. Where the
+//! events are too dense to draw individually, it shows their number.
 //!
 //! # The assumption it breaks
-//! That what a log says of itself is so: a clock may be written down wrongly, or lines may be missing.
+//!
+//! A log is accurate. In fact, a clock may be recorded incorrectly, or lines may be missing.
 //!
 //! # What to look for
-//! Whether they all stand at one host, or all behind one instant: then a part of the log is missing, or that host's
-//! clock is kept wrongly.
+//!
+//! Whether the marks are all on one host, or all after one instant. If so, part of the log is missing, or
+//! that host maintains its clock incorrectly.
 //!
 //! # Sources
-//! Mattern 1989, "Virtual time and global states of distributed systems": what every vector clock keeps to.
+//!
+//! Mattern 1989, "Virtual time and global states of distributed systems", for the invariants of vector
+//! clocks.
 
 use std::collections::BTreeSet;
 
@@ -64,7 +69,8 @@ fn draw(sheet: &mut Sheet<'_>) {
     count(sheet, &alone);
 }
 
-/// Those that stand in blocks, piece by piece of the axis.
+/// Shows the number of inconsistent events per lane and axis interval, excluding those in `alone`, which are
+/// drawn individually.
 fn count(sheet: &mut Sheet<'_>, alone: &BTreeSet<EventId>) {
     let (trace, index, window) = (sheet.source.trace, sheet.source.index, sheet.frame.window);
     let hidden = |event: &&EventId| {

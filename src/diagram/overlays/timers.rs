@@ -1,15 +1,19 @@
-//! Which timers ran out.
+//! Labels the timers that expired.
 //!
 //! # What it does
-//! Writes beside each timer's mark what it was set for, where more important words leave room.
+//!
+//! Shows each timer's purpose beside its marker, where more important labels leave space.
 //!
 //! # The assumption it breaks
-//! That a timer tells something about others: it tells only that time has passed.
+//!
+//! A timeout says something about other nodes. In fact, it only says that time has passed.
 //!
 //! # What to look for
-//! A timer that runs out while the answer is under way.
+//!
+//! A timer that expires while the reply is still in flight.
 //!
 //! # Sources
+//!
 //! The scene's own programs.
 
 use lightcone_words::english;

@@ -1,16 +1,20 @@
-//! The events that break what was claimed.
+//! Marks the events that violate a claim.
 //!
 //! # What it does
-//! Puts a burst and a red label at the event that breaks a claim, and a ring at the event that it contradicts, if there
-//! is one. An event that a lesson points at gets a ring and a label.
+//!
+//! Draws a burst and a red label at the event that violates a claim, and a ring around the event that it
+//! contradicts, if any. An event that a lesson points out gets a ring and a label.
 //!
 //! # The assumption it breaks
-//! Whatever the claim says.
+//!
+//! Whatever the claim states.
 //!
 //! # What to look for
-//! What the node knew at the ringed event: mostly it did the right thing.
+//!
+//! What the node knew at the ringed event. Given that knowledge, it usually acted correctly.
 //!
 //! # Sources
+//!
 //! The scene's own claims.
 
 use lightcone_analysis::Relation;
@@ -35,7 +39,7 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-/// The most lines of a callout.
+/// Maximum number of text lines in a callout.
 const MAX_LINES: usize = 3;
 
 fn draw(sheet: &mut Sheet<'_>) {
@@ -84,15 +88,19 @@ fn draw(sheet: &mut Sheet<'_>) {
         let (says, room) = (translate(&broken.says), sheet.view.width - 30.0);
         let font = if is_large && Font::Alarm.width(says) <= room { Font::Alarm } else { Font::Badge };
         let lines = wrapped(says, font, room);
-        // A request fails after it was sent. Before it, the callout would lie on the previous one.
+        // A request fails after it is sent. A callout placed before the send would cover the previous
+        // request.
         let is_behind = broken.is_failure() && trace.kind(broken.event) == EventKind::Send;
         let lines = Vec::from_iter(lines.iter().map(|line| Text(line, font, tone)));
         write_callout(sheet, &lines, (broken.event, row, at), clear, is_behind);
     }
 }
 
-/// Where along a lesson's axis an unanswered request harms its sender: where that gives up, else where the exchange was lost,
-/// else at the present.
+/// Returns the x coordinate at which a lesson marks the failure of an unanswered request, or `None` to mark
+/// the event itself.
+///
+/// This is where the sender times out, or else where the lost message would have arrived, or else the current
+/// time.
 fn landing(sheet: &Sheet<'_>, broken: &Broken) -> Option<f64> {
     let (trace, request) = (sheet.source.trace, broken.event);
     let is_request = trace.kind(request) == EventKind::Send && !trace.is_reply(trace.message(request)?);
@@ -118,7 +126,7 @@ fn landing(sheet: &Sheet<'_>, broken: &Broken) -> Option<f64> {
         .arrows
         .iter()
         .filter(|arrow| arrow.kind == ArrowKind::Lost && arrow.sent.is_some_and(follows));
-    // A cross stands halfway, so the message is missed as much later again.
+    // The cross is drawn halfway, so the message would have arrived at twice that distance.
     lost.map(|arrow| 2.0 * arrow.to.x - arrow.from.x)
         .reduce(f64::max)
         .into_iter()
@@ -126,7 +134,7 @@ fn landing(sheet: &Sheet<'_>, broken: &Broken) -> Option<f64> {
         .reduce(f64::min)
 }
 
-/// A text in lines of at most this width, broken between words. What exceeds [`MAX_LINES`] is cut.
+/// Wraps `text` at spaces into lines at most `width` pixels wide. Text beyond [`MAX_LINES`] is truncated.
 fn wrapped(text: &str, font: Font, width: f64) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in text.split(' ') {
@@ -141,7 +149,7 @@ fn wrapped(text: &str, font: Font, width: f64) -> Vec<String> {
     lines.iter().map(|line| font.cut(line, width)).collect()
 }
 
-/// Writes a callout beside its mark, `clear` pixels from it.
+/// Places a callout `clear` pixels from its event marker.
 fn write_callout(
     sheet: &mut Sheet<'_>,
     lines: &[Text<'_>],
@@ -159,7 +167,8 @@ fn write_callout(
         }
         return;
     }
-    // Where time runs down, it lies across lanes: before or behind its mark, and above other marks if need be.
+    // In a vertical diagram the callout spans several lanes. It goes before or after its marker, covering
+    // other markers if necessary.
     let along = clear + frame.turned(Point::new(size.0, size.1)).x / 2.0;
     let moved = |by: f64| Point::new(at.x + by, at.y);
     let nearby = (0..6).flat_map(|nth| [-1.0, 1.0].map(|way| moved(way * (along + 6.0 * f64::from(nth)))));

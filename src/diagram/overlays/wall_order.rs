@@ -1,16 +1,21 @@
-//! Messages that, by the wall clocks, arrived before they were sent.
+//! Marks messages that, according to the wall clocks, arrived before they were sent.
 //!
 //! # What it does
-//! Points out each message whose receiver's clock showed less than the sender's, and by how much.
+//!
+//! Highlights each message whose receive timestamp is earlier than its send timestamp, and shows the
+//! difference.
 //!
 //! # The assumption it breaks
-//! That timestamps of different machines can be compared.
+//!
+//! Timestamps from different machines can be compared.
 //!
 //! # What to look for
-//! A sender whose clock is ahead of the receiver's by more than the message took: sorting such a log by
+//!
+//! A sender whose clock is ahead of the receiver's by more than the message's latency. Sorting such a log by
 //! time puts the effect before its cause.
 //!
 //! # Sources
+//!
 //! Lamport 1978, "Time, clocks, and the ordering of events in a distributed system"; Kulkarni and others
 //! 2014, "Logical physical clocks".
 
@@ -35,8 +40,8 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-/// So many of them are drawn one by one though the picture has room for some messages only; beyond, they stand in
-/// clusters.
+/// Maximum number of backward messages added individually to a diagram that shows only a sample of its
+/// messages. With more, they are shown as counts.
 const MAX_DRAWN: usize = 120;
 
 fn draw(sheet: &mut Sheet<'_>) {
@@ -59,7 +64,8 @@ fn draw(sheet: &mut Sheet<'_>) {
     }
 }
 
-/// Too many to tell apart: how many came in on each lane, piece by piece of the axis.
+/// Shows the number of backward messages received per lane and axis interval, for when there are too many to
+/// draw individually.
 fn count(sheet: &mut Sheet<'_>, events: &[EventId]) {
     let trace = sheet.source.trace;
     let mark = |event: &EventId| (trace.node(*event), sheet.source.index.place(trace, *event));
@@ -76,7 +82,8 @@ fn count(sheet: &mut Sheet<'_>, events: &[EventId]) {
     }
 }
 
-/// Says by how much a message went back, if it did.
+/// Labels the arrow with index `place` with its negative latency, if the wall clocks say that it arrived
+/// before it was sent.
 fn point_out(sheet: &mut Sheet<'_>, place: usize) {
     let trace = sheet.source.trace;
     let arrow = &sheet.picture.arrows[place];

@@ -1,16 +1,21 @@
-//! What nodes decided and did, and what is odd about a message.
+//! Labels the nodes' decisions and actions, and messages that were late or delayed.
 //!
 //! # What it does
-//! Tags each mark with what its node did or decided, and says which messages came late or were delayed. A series of like
-//! tags becomes one with a count, and so do tags without room.
+//!
+//! Puts a tag (a short label) on each event marker with what its node did or decided, and notes which
+//! messages were overtaken or delayed. A series of similar tags is merged into one with a count, as are tags
+//! that do not fit.
 //!
 //! # The assumption it breaks
-//! That an event's name tells what it led to; the arrows do.
+//!
+//! An event's name tells you its consequences. In fact, only the arrows do.
 //!
 //! # What to look for
-//! The same result twice.
+//!
+//! The same result appearing twice.
 //!
 //! # Sources
+//!
 //! The scene's own programs.
 
 use std::collections::BTreeSet;
@@ -38,28 +43,28 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-/// Of so many delayed messages at most it is said by how much.
+/// Maximum number of delayed messages that are labelled with their delay. With more, none is.
 const MAX_DELAYS: usize = 6;
-/// So many like tags make a series, if each would touch the one before.
+/// Minimum number of similar, overlapping event labels that are merged into one.
 const MIN_SERIES: usize = 3;
-/// The longest tag, in pixels.
+/// Maximum width of an event label, in pixels.
 const MAX_TAG: f64 = 220.0;
 
-/// How much a tag matters; earlier ones keep their room from later ones.
+/// The priority of an event label. Earlier variants claim space first.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Rank {
-    /// It names an event that is selected or spoken of.
+    /// The event is selected, or mentioned in the accompanying text.
     Named,
     Decision,
     Deed,
     Timer,
 }
 
-/// What stands at a mark.
+/// The label of an event marker.
 struct Tag {
     spot: usize,
     text: String,
-    /// The first of the events that it names.
+    /// The first of the events that the label describes.
     event: EventId,
 }
 
@@ -72,7 +77,7 @@ fn draw(sheet: &mut Sheet<'_>) {
         if !arrow.name.is_empty() {
             arrow.name += say!("arrow.late");
         }
-        // How long it was delayed says that it is late.
+        // A delay label already implies that the message is late.
         if !delayed.contains(&place) && !sheet.details.hairlines.contains(&arrow.message) {
             remark(sheet, place, Text(say!("arrow.late-label"), Font::Tag, Tone::Dim));
         }
@@ -80,23 +85,23 @@ fn draw(sheet: &mut Sheet<'_>) {
     draw_counts(sheet);
 }
 
-/// Writes a remark on the arrow at this place, or beside it.
+/// Places a note on or beside the arrow with index `place`.
 fn remark(sheet: &mut Sheet<'_>, place: usize, text: Text<'_>) {
     let hit = Hit::Message(sheet.picture.arrows[place].message, sheet.picture.arrows[place].copy);
     let (mut places, feet) = (letters::along(sheet, place, text.1.extent(text.0)), sheet.on_arrow(place));
-    // The middle is for its chip.
+    // Leave the middle of the arrow for its chip.
     places.drain(..3.min(feet.len() - 1));
     sheet.put_tied(text, &places, Tie { owner: Some(hit), arrows: &[hit], feet: &feet, need: Need::Wanted });
 }
 
-/// Writes a tag beside a mark; says whether there was room.
+/// Places a label beside an event marker. Returns whether there was space.
 fn put_tag(sheet: &mut Sheet<'_>, text: Text<'_>, spot: &Spot, is_named: bool) -> bool {
     let need = if is_named { Need::Named } else { Need::Wanted };
     let tie = Tie { owner: Some(Hit::Event(spot.events[0])), feet: &[spot.at], need, ..Tie::default() };
     sheet.put_tied(text, &sheet.beside(text, spot.row, spot.at, spot.clear), tie).is_some()
 }
 
-/// Writes the tags of the events that are selected or spoken of, before any other words take their room.
+/// Labels the events that are selected or mentioned in the text, before other labels take the space.
 pub(crate) fn draw_named(sheet: &mut Sheet<'_>) {
     if sheet.view.shows(OVERLAY.id) {
         draw_given(sheet);
@@ -108,7 +113,8 @@ fn given_tag<'a>(sheet: &Sheet<'a>, event: EventId) -> Option<&'a String> {
     sheet.staging.spotlight.as_ref()?.tags.get(&event)
 }
 
-/// Writes the spotlight's tags. Events of one instant share a mark, which then has several.
+/// Places the event labels that the spotlight supplies. Simultaneous events share a marker, which may
+/// therefore get several labels.
 fn draw_given(sheet: &mut Sheet<'_>) {
     let is_tagged = |spot: &&Spot| spot.events.iter().any(|event| given_tag(sheet, *event).is_some());
     for spot in sheet.spots.iter().filter(is_tagged).cloned().collect::<Vec<_>>() {
@@ -120,7 +126,7 @@ fn draw_given(sheet: &mut Sheet<'_>) {
     }
 }
 
-/// Writes the tag of the event that is pointed at, if the spotlight has left it without.
+/// Labels the hovered event, if a lesson's spotlight has left it unlabelled.
 pub(crate) fn draw_pointed(sheet: &mut Sheet<'_>) {
     let trace = sheet.source.trace;
     let is_bare = |event: &EventId| sheet.details.dimmed.contains(event) && trace.message(*event).is_none();
@@ -131,12 +137,14 @@ pub(crate) fn draw_pointed(sheet: &mut Sheet<'_>) {
     }
 }
 
-/// A tag's text as it fits. In a lesson none is cut, and one that is wider than the picture finds no place.
+/// Truncates an event label to `MAX_TAG` pixels. In a lesson, labels are never truncated, and one wider than
+/// the picture is not shown.
 fn fitted(sheet: &Sheet<'_>, text: &str) -> String {
     if sheet.is_sparse() { text.to_owned() } else { Font::Tag.cut(text, MAX_TAG) }
 }
 
-/// The tag of a mark: what was decided or done, else what was written, else the timer that fired.
+/// Returns the label and its priority for the marker with index `place`. Among the marker's events, it
+/// prefers decisions and actions, then disk writes, then timers.
 fn tag(sheet: &Sheet<'_>, place: usize) -> Option<(Rank, Tag)> {
     let (trace, view, events) = (sheet.source.trace, sheet.view, &sheet.spots[place].events);
     if events.iter().any(|event| given_tag(sheet, *event).is_some()) {
@@ -145,7 +153,7 @@ fn tag(sheet: &Sheet<'_>, place: usize) -> Option<(Rank, Tag)> {
     let in_bar =
         |event| view.shows("operations") && sheet.source.index.operations(trace).ends.contains(&event);
     let has_callout = |event: EventId| {
-        // A lesson's callout leaves out the line with which a failure's label begins.
+        // A lesson's callout omits the line number at the start of a failure's label.
         let is_same = |says: &String| {
             let label = trace.spoken_label(event);
             let is_said = *says == label || label.split_once(": ").is_some_and(|(_, rest)| rest == says);
@@ -158,7 +166,7 @@ fn tag(sheet: &Sheet<'_>, place: usize) -> Option<(Rank, Tag)> {
         EventKind::Decide | EventKind::Local => (!in_bar(event)).then_some(3),
         EventKind::Write => Some(2),
         EventKind::Timer | EventKind::ClockStep if !trace.is_of_log() => Some(1),
-        // In a log each event has words of its own, also at the two ends of a message.
+        // In an imported log every event has its own text, including sends and receives.
         _ => (trace.is_of_log() && !is_word_of_message(sheet, event)).then_some(3),
     };
     let heaviest = events.iter().filter_map(|&event| weight(event)).max()?;
@@ -186,7 +194,7 @@ fn tag(sheet: &Sheet<'_>, place: usize) -> Option<(Rank, Tag)> {
     Some((rank, Tag { spot: place, text: fitted(sheet, &text), event: named[0] }))
 }
 
-/// Writes the tags of a rank.
+/// Places all event labels of the given priority.
 pub(super) fn draw_tags(sheet: &mut Sheet<'_>, rank: Rank) {
     let trace = sheet.source.trace;
     let all = (0..sheet.spots.len()).filter_map(|place| tag(sheet, place));
@@ -237,7 +245,8 @@ pub(super) fn draw_tags(sheet: &mut Sheet<'_>, rank: Rank) {
     }
 }
 
-/// Picks out the messages that were held back, or spent most of their time in processors: both look like a long way. Gives their arrows.
+/// Labels messages that were held back or spent most of their time being processed, since both look like high
+/// latency. Returns the indices of their arrows.
 fn draw_delays(sheet: &mut Sheet<'_>) -> Vec<usize> {
     let trace = sheet.source.trace;
     let delay = |(place, arrow): (usize, &Arrow)| {
@@ -263,7 +272,7 @@ fn draw_delays(sheet: &mut Sheet<'_>) -> Vec<usize> {
         return Vec::new();
     }
     for (nth, (place, text)) in delays.iter().enumerate() {
-        // A lesson says it once.
+        // A lesson shows each distinct label only once.
         if sheet.is_sparse() && delays[..nth].iter().any(|(_, earlier)| earlier == text) {
             continue;
         }
@@ -272,8 +281,8 @@ fn draw_delays(sheet: &mut Sheet<'_>) -> Vec<usize> {
     delays.into_iter().map(|(place, _)| place).collect()
 }
 
-/// Which of the messages that are drawn were overtaken on their way by one between the same two nodes that was sent
-/// later. A further copy is no message that came late.
+/// Returns the indices of the arrows whose message was overtaken by a later one with the same sender and
+/// receiver. Duplicates are ignored.
 fn overtaken(sheet: &Sheet<'_>) -> BTreeSet<usize> {
     let trace = sheet.source.trace;
     let way = |(place, arrow): (usize, &Arrow)| {
@@ -284,7 +293,8 @@ fn overtaken(sheet: &Sheet<'_>) -> BTreeSet<usize> {
     let mut ways: Vec<_> = sheet.picture.arrows.iter().enumerate().filter_map(way).collect();
     ways.order();
     let mut late = BTreeSet::new();
-    // From the last that was sent back: the first arrival of all that were sent later on the same way.
+    // Walk backwards in send order, tracking the earliest arrival of any later message between the same
+    // nodes.
     let mut first: Option<(NodeId, NodeId, EventId)> = None;
     for (from, to, _, received, place) in ways.into_iter().rev() {
         match first {
@@ -297,7 +307,8 @@ fn overtaken(sheet: &Sheet<'_>) -> BTreeSet<usize> {
     late
 }
 
-/// How many events a block stands for; with a sign, or it would be taken for a stamp.
+/// Labels each block of merged events with its count. The `×` prefix distinguishes the count from a
+/// timestamp.
 fn draw_counts(sheet: &mut Sheet<'_>) {
     for place in 0..sheet.picture.blocks.len() {
         let block = &sheet.picture.blocks[place];
@@ -312,7 +323,7 @@ fn draw_counts(sheet: &mut Sheet<'_>) {
     }
 }
 
-/// Whether an event says no more than the message that it sends or receives.
+/// Returns whether an event's label merely repeats that of the message it sends or receives.
 fn is_word_of_message(sheet: &Sheet<'_>, event: EventId) -> bool {
     let trace = sheet.source.trace;
     let message =

@@ -1,4 +1,4 @@
-//! The badge of a message, whose sign says what a tap on it does.
+//! Message badges: small discs whose symbol shows what a tap on the message does.
 
 use super::{FLAW, Field, Obstacle, Wish};
 use crate::hit::Hit;
@@ -6,17 +6,18 @@ use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::written;
 use crate::theme::Tone;
 
-/// A badge's diameter.
+/// Diameter of a badge, in pixels.
 pub(crate) const BADGE: f64 = 18.0;
 
-/// A badge around a point.
+/// Draws a badge with the symbol `sign`, centred on `at`.
 pub(crate) fn badge(sign: &str, at: Point, owner: Option<Hit>) -> Figure {
     let disc = (Shape::Circle { at, radius: BADGE / 2.0 }, Style::fill(Tone::Ink).edged(Tone::Panel, 1.0));
     let shapes = vec![disc, written(sign, Font::Small, Tone::Panel, at, Anchor::Middle)];
     Figure { shapes, hit: owner, ..Figure::new("badge", "", Tone::Ink) }
 }
 
-/// Puts a badge on the rim of each of these messages' areas, and widens the area to hold it.
+/// Adds a badge at the edge of each message's area, and enlarges the area to include it. Each tuple holds a
+/// message, the badge's symbol and the area.
 pub fn add_badges(drawing: &mut Drawing, all: Vec<(Hit, &str, &mut Rect)>) {
     if all.is_empty() {
         return;
@@ -35,14 +36,14 @@ pub fn add_badges(drawing: &mut Drawing, all: Vec<(Hit, &str, &mut Rect)>) {
         let (x, y) = (area.width / 2.0 + 4.0, area.height / 2.0);
         let rim =
             [(-x, 4.0 - y), (-x, 0.0), (x, 0.0), (-x, y), (x, -y), (x, y), (0.0, -y - 5.0), (0.0, y + 5.0)];
-        // Without a chip the area is a piece of the message's arrow, or a cell with room for the badge.
+        // Without a chip, the area is part of the message's arrow, or a cell with space for the badge.
         let has_chip = own("chip");
         let downs = [0.0, (y - BADGE / 2.0 - 2.0).max(0.0), y - 2.0, y, y + 2.0, -y, -y - 5.0];
         let offsets = downs.map(|down| (0.0, down)).into_iter().filter(|_| !has_chip).chain(rim);
         let room = (drawing.width, drawing.height);
         let places =
             Vec::from_iter(offsets.map(|(x, y)| area.middle().moved(x, y).inside((BADGE, BADGE), room)));
-        // The corners of its square are empty.
+        // The badge is round, so its bounding square can be smaller than its diameter.
         let wish = Wish { size: (14.0, 14.0), owner: Some(owner), arrows: &[owner], ..Wish::default() };
         let cost = |at: &Point| {
             let own = Rect::around(*at, wish.size);
@@ -57,8 +58,8 @@ pub fn add_badges(drawing: &mut Drawing, all: Vec<(Hit, &str, &mut Rect)>) {
     }
 }
 
-/// The same in a moving crowd, where a tap takes the nearest message: one that lies on another, or has no clear place,
-/// gets no badge.
+/// Adds badges to moving messages, where a tap selects the nearest one. A message that overlaps another, or
+/// has no clear position for a badge, gets none.
 pub(crate) fn add_clear_badges(drawing: &mut Drawing, sign: &str, all: &[(Hit, Rect)]) {
     let (mut field, room) = (Field::of(drawing), (drawing.width, drawing.height));
     for &(owner, area) in all {

@@ -1,6 +1,8 @@
-//! Links as wires beside the cards, in pictures where one is cut. A cut breaks its own wire, and marks no lane.
+//! Draws links as wires beside the cards, in diagrams where a link is cut. A cut appears as a break in its
+//! wire, not on a lane.
 //!
-//! A wire is given by its box: it joins the box's two left corners, in a bow if the box has a width.
+//! A wire is described by a box. It joins the box's two left corners, with a curve if the box has a non-zero
+//! width.
 
 use lightcone_engine::base::{NodeId, TrueTime};
 use lightcone_engine::sim::{Span, SpanKind};
@@ -16,20 +18,22 @@ use crate::stage::card::Size;
 use crate::theme::Tone;
 use crate::view::{Axis, View, ViewAs};
 
-/// With more lanes than this, only the wires that are cut are drawn.
+/// Maximum number of lanes for which all links are drawn as wires. With more, only cut links are drawn.
 const MAX_WIRED: usize = 7;
-/// With more cuts than this in the window, the later ones are left out.
+/// Maximum number of cut links drawn. Later cuts are omitted.
 const MAX_CUTS: usize = 80;
-/// The room between two cards that a straight wire needs for its break, in pixels.
+/// Minimum gap between two cards in which a straight wire can show a break, in pixels.
 const MIN_STRAIGHT: f64 = 62.0;
 
-/// The instant at which the lanes end: the present, or the end of the window if that comes first.
+/// Returns the time at which the lanes end: the current time, or the end of the visible range if that is
+/// earlier.
 pub(super) fn last_instant(source: &Source<'_>, view: &View, frame: &Frame) -> TrueTime {
     let now = view.present(source.trace.now());
     if frame.axis == Axis::TrueTime { now.min(TrueTime(frame.window.to as u64)) } else { now }
 }
 
-/// The cuts between shown lanes that last into the window; `None` where the view shows no cuts.
+/// Returns the link cuts between visible lanes that overlap the visible time range, or `None` if the view
+/// hides cuts.
 fn cuts(source: &Source<'_>, view: &View, frame: &Frame) -> Option<Vec<Span>> {
     let is_left_out = view.without.iter().any(|word| word == SpanKind::Cut.name());
     if view.view_as != ViewAs::Outside || !view.shows(super::OVERLAY.id) || is_left_out {
@@ -45,9 +49,10 @@ fn cuts(source: &Source<'_>, view: &View, frame: &Frame) -> Option<Vec<Span>> {
     Some(source.trace.spans().filter(is_in_sight).collect())
 }
 
-/// How much of the axis the wires take behind the cards, in pixels.
+/// Returns the space that the wires need after the cards, in pixels along the time axis.
 pub(crate) fn room(source: &Source<'_>, view: &View, staging: &Staging<'_>, frame: &Frame) -> f64 {
-    // A node sees no wires, but its view keeps their room for the outside view that answers it.
+    // A node's view shows no wires, but reserves their space so that it matches the outside view that reveals
+    // the answer.
     let outside = (staging.has_wires && view.view_as != ViewAs::Outside)
         .then(|| (View { view_as: ViewAs::Outside, ..view.clone() }, Frame { axis: view.axis, ..*frame }));
     let (view, frame) = outside.as_ref().map_or((view, frame), |(view, frame)| (view, frame));
@@ -61,7 +66,7 @@ pub(crate) fn room(source: &Source<'_>, view: &View, staging: &Staging<'_>, fram
     }
 }
 
-/// Lays out the wires, behind cards of this size.
+/// Lays out the wires that represent links. `card` is the size of the node cards to which they attach.
 pub(crate) fn lay(sheet: &mut Sheet<'_>, card: Option<Size>) {
     let (source, frame) = (sheet.source, sheet.frame);
     let room = room(source, sheet.view, sheet.staging, &frame);
@@ -73,7 +78,7 @@ pub(crate) fn lay(sheet: &mut Sheet<'_>, card: Option<Size>) {
     let card = card.map(|size| frame.turned(Point::new(size.width, size.height)));
     let rows = sheet.rows.clone();
     let mut is_said = false;
-    // The longest first, since it has the most room for the label.
+    // Start with the longest wire, which has the most space for the label.
     for apart in (1..rows.len()).rev() {
         for (one, other) in rows.iter().zip(&rows[apart..]) {
             let joins = |ends: &[NodeId]| ends.contains(&one.node) && ends.contains(&other.node);
@@ -93,14 +98,15 @@ pub(crate) fn lay(sheet: &mut Sheet<'_>, card: Option<Size>) {
     }
 }
 
-/// The box of a wire: straight between neighbours whose cards leave room, and else the wider the more lanes it passes.
+/// Returns the bounding box of the wire between two lanes. The wire is straight between adjacent cards that
+/// leave enough space; otherwise it curves further out the more lanes it spans.
 fn wire(sheet: &Sheet<'_>, (one, other): (Row, Row), card: Option<Point>, room: f64) -> Band {
     let (height, gap) = (other.y - one.y, sheet.frame.gap);
     let whole = sheet.rows[sheet.rows.len() - 1].y - sheet.rows[0].y;
     let bow = (room - if sheet.frame.is_vertical { 8.0 } else { 0.36 * room }) * (0.2 + 0.8 * height / whole);
     let (at, width, height) = match card {
         Some(card) if height < 1.5 * gap && height - card.y >= MIN_STRAIGHT => {
-            // A lower card hides less of it, so that it is drawn from lane to lane.
+            // Draw from lane to lane, because a shorter card covers less of the wire.
             (Point::new(sheet.cards_begin + card.x / 2.0, one.y), 0.0, height)
         }
         Some(card) => (Point::new(sheet.cards_begin + card.x, one.y), bow, height),
@@ -109,7 +115,7 @@ fn wire(sheet: &Sheet<'_>, (one, other): (Row, Row), card: Option<Point>, room: 
     Band { kind: BandKind::Cut, at, width, height, name: String::new() }
 }
 
-/// Writes into a wire's break what it is; says whether there was room.
+/// Labels the break in a cut wire. Returns whether there was space.
 fn name(sheet: &mut Sheet<'_>, wire: &Band, is_one_way: bool) -> bool {
     let one_way = format!("{}{}", say!("span.cut"), say!("span.one-way"));
     let long = if is_one_way { one_way.as_str() } else { say!("span.wire-cut") };
