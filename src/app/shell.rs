@@ -1,6 +1,6 @@
-//! Which screen the page shows, and which entry of the header leads to it.
+//! The page's screens, and the header entries that lead to them.
 //!
-//! The [`Model`] is the state of one screen, the session, and knows nothing of the others.
+//! The [`Model`] is the state of only one screen, the session, and does not depend on the others.
 
 use lightcone_course::lesson::syllabus::{self, Recap, Topic};
 
@@ -10,61 +10,61 @@ use crate::practice::Address;
 use crate::route::{Form, PlayRoute, Route, Teaching};
 use crate::subject::Subject;
 
-/// What stands below the header.
+/// The screen shown below the page's header.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Screen {
-    /// The playground as the front page.
+    /// The front page, which shows the playground.
     Front,
-    /// The playground at its own address.
+    /// The playground at its own URL, `#play`.
     Play(PlayRoute),
     /// The course map.
     Course,
     /// The recap of a part of the course.
     Recap(Recap),
-    /// The ladder of challenges.
+    /// The list of coding challenges.
     Challenges,
     /// A page for teachers.
     Teach(Teaching),
-    /// The editor of figures.
+    /// The figure editor.
     Draw {
-        /// The source that a link brought, until it is edited.
+        /// The figure source supplied by a link, until it is edited.
         linked: Option<String>,
-        /// The screen to which *Close* leads back.
+        /// The screen to which *Close* returns.
         behind: Box<Self>,
     },
-    /// A generated problem, or the choice of a kind.
+    /// A generated practice problem, or the menu of problem kinds if `None`.
     Practice(Option<Address>),
-    /// The mock exam of this path, or the choice of one.
+    /// The mock exam with this path, or the page for choosing one.
     Exam(String),
-    /// The puzzles.
+    /// The puzzle screen.
     Step(crate::puzzle::Address),
-    /// The model's [`Subject`], in one of its layouts.
+    /// The model's scene, program or log (its [`Subject`]), in the given layout.
     Session(Form),
 }
 
-/// An entry of the header.
+/// A navigation entry in the page's header.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Section {
     /// The playground.
     Play,
-    /// The puzzles in which the learner is the network.
+    /// The puzzles in which the learner acts as the network.
     Step,
-    /// The map, the lessons and the recaps.
+    /// The course map, lessons and recaps.
     Course,
-    /// The editor of figures.
+    /// The figure editor.
     Draw,
-    /// The generated problems.
+    /// The generated practice problems.
     Practice,
     /// The sandbox and the challenges.
     Code,
-    /// The session with all controls.
+    /// The Lab, which shows a run with all controls.
     Lab,
     /// The pages for teachers.
     Teach,
 }
 
 impl Section {
-    /// All, in the header's order.
+    /// All sections, in the order in which the header lists them.
     pub const ALL: [Self; 8] = [
         Self::Play,
         Self::Step,
@@ -78,7 +78,7 @@ impl Section {
 }
 
 impl Screen {
-    /// A model's session, in the form that the model is in. Only the Lab can show a log.
+    /// Returns the session screen in the model's current layout. An imported log always uses the Lab.
     pub fn session(model: &Model) -> Self {
         Self::Session(match Subject::of(model) {
             Subject::Scene { .. } | Subject::Sandbox { .. } if model.is_guided() => Form::Guided,
@@ -86,33 +86,34 @@ impl Screen {
         })
     }
 
-    /// The screen that has to replace this one, if the model has gone into the Lab or out of it.
+    /// Returns the screen that must replace this one if the model has entered or left the Lab.
     pub fn corrected(&self, model: &Model) -> Option<Self> {
         Some(Self::session(model)).filter(|session| self.is_session() && !self.shares_view_with(session))
     }
 
-    /// Draw, opened from this screen.
+    /// Returns the figure editor's screen, which returns to this screen when closed.
     #[must_use]
     pub fn draw(&self, linked: Option<String>) -> Self {
         Self::Draw { linked, behind: Box::new(self.without_draw().clone()) }
     }
 
-    /// This screen, or for Draw the one that it was opened from.
+    /// Returns this screen, or the one from which the figure editor was opened.
     pub fn without_draw(&self) -> &Self {
         if let Self::Draw { behind, .. } = self { behind } else { self }
     }
 
-    /// Whether it shows the model.
+    /// Returns whether this screen displays the `Model`.
     pub fn is_session(&self) -> bool {
         matches!(self, Self::Session(_))
     }
 
-    /// Whether it shows the playground.
+    /// Returns whether this screen shows the playground.
     pub fn is_playground(&self) -> bool {
         matches!(self, Self::Front | Self::Play(_))
     }
 
-    /// Whether its elements stay when `next` is shown. The course's pages read the storage once, so they are built again.
+    /// Returns whether this screen's DOM elements can be reused for `next`. Course pages read the storage
+    /// only once, so they are always rebuilt.
     pub fn shares_view_with(&self, next: &Self) -> bool {
         match self {
             Self::Front | Self::Play(_) => next.is_playground(),
@@ -126,7 +127,7 @@ impl Screen {
         }
     }
 
-    /// Its address. That of a session follows the model: see [`Route::of_model`].
+    /// Returns this screen's route, or `None` for the session, whose route comes from [`Route::of_model`].
     pub fn route(&self) -> Option<Route> {
         match self {
             Self::Front => Some(Route::Front),
@@ -143,7 +144,7 @@ impl Screen {
         }
     }
 
-    /// The entry that the header marks.
+    /// Returns the header entry to highlight for this screen.
     pub fn section(&self, model: &Model) -> Section {
         let is_challenge = || syllabus::find(model.lesson_id()).is_some_and(Topic::is_challenge);
         match self {

@@ -1,4 +1,4 @@
-//! Links to figures, and the source of an empty one.
+//! Links to figures, and the source of an empty figure.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -10,29 +10,29 @@ pub use crate::legacy::sketch::{Spot, Stroke, at, event_at, form, place, relatio
 #[expect(deprecated, reason = "these are their released paths")]
 pub use crate::legacy::sketch::{Viewport, grid, last_instant};
 
-/// The text of these lanes when nothing has happened on them.
+/// Returns the source of a figure with these lanes and no events.
 pub fn empty(lanes: &[String]) -> String {
     format!("lanes {}\n", lanes.iter().map(|name| quoted(name)).collect::<Vec<_>>().join(", "))
 }
 
-/// A lane's name as the notation has it.
+/// Formats a lane name for the figure notation, quoting it if necessary.
 pub(crate) fn quoted(name: &str) -> String {
     let is_keyword = ["title", "lanes", "wait"].iter().any(|word| word.eq_ignore_ascii_case(name));
-    // `1.` would be read as the number of a list.
+    // `1.` would be parsed as a list item's number.
     let is_plain =
         name.chars().all(|letter| letter.is_alphanumeric() || "_.".contains(letter)) && !name.ends_with('.');
     if is_plain && !is_keyword { name.to_owned() } else { format!("\"{name}\"") }
 }
 
-/// How the part of an address begins that opens a figure.
+/// The prefix of a URL fragment that opens a figure.
 const PREFIX: &str = "#figure=";
 
-/// The part of an address that opens the figure of this text.
+/// Returns a URL fragment that opens the figure with the source `text`.
 pub fn link(text: &str) -> String {
     format!("{PREFIX}{}", URL_SAFE_NO_PAD.encode(packed(text)))
 }
 
-/// The text of such a link, or nothing if it is none.
+/// Extracts a figure's source from a link. Returns `None` if it is not a valid figure link.
 pub fn read_link(link: &str) -> Option<String> {
     let (_, text) = link.split_once(PREFIX)?;
     unpacked(&URL_SAFE_NO_PAD.decode(text).ok()?)

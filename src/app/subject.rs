@@ -5,34 +5,36 @@ use lightcone_engine::sim::Engine;
 
 use crate::Model;
 
-/// What a session shows. Below a log, [`Model::scene`] and [`Model::engine`] are placeholders, so that variant has neither.
+/// What a session shows: a scene, the sandbox's program or an imported log.
+///
+/// For a log, [`Model::scene`] and [`Model::engine`] are placeholders, so that variant exposes neither.
 #[derive(Clone, Copy)]
 pub enum Subject<'a> {
     /// A built-in scene, or the program of a lesson.
     Scene {
-        /// What is run.
+        /// The scene being simulated.
         scene: &'static Scene,
-        /// The run.
+        /// The engine that simulates the scene.
         engine: &'a Engine,
     },
     /// The learner's own program, outside any lesson.
     Sandbox {
-        /// Its source.
+        /// The program's source code.
         program: &'a str,
-        /// The run.
+        /// The engine that simulates the program.
         engine: &'a Engine,
     },
     /// An imported log, or a figure that was opened as a run.
     Log {
-        /// Its file's name, as a rule.
+        /// The log's title, which is usually its file name.
         title: &'a str,
-        /// The name of its format.
+        /// The name of the log's format.
         format: &'a str,
     },
 }
 
 impl<'a> Subject<'a> {
-    /// What a model shows.
+    /// Returns what `model` currently shows.
     pub fn of(model: &'a Model) -> Self {
         if let Some(log) = &model.log {
             return Self::Log { title: log.title(), format: log.format() };
@@ -46,7 +48,7 @@ impl<'a> Subject<'a> {
         }
     }
 
-    /// The scene that is run.
+    /// Returns the scene being simulated, or `None` for an imported log.
     pub fn scene(self) -> Option<&'static Scene> {
         match self {
             Self::Scene { scene, .. } => Some(scene),
@@ -55,7 +57,8 @@ impl<'a> Subject<'a> {
         }
     }
 
-    /// The simulator, which knows more than the trace: the nodes' states and the messages' contents.
+    /// Returns the engine, or `None` for an imported log. Unlike the trace, it knows the nodes' states and
+    /// the messages' contents.
     pub fn engine(self) -> Option<&'a Engine> {
         match self {
             Self::Scene { engine, .. } | Self::Sandbox { engine, .. } => Some(engine),
@@ -63,12 +66,12 @@ impl<'a> Subject<'a> {
         }
     }
 
-    /// Whether it can be stepped, and run again with other settings.
+    /// Returns whether this is a simulation, which can be stepped and rerun with other settings.
     pub fn can_run(self) -> bool {
         self.engine().is_some()
     }
 
-    /// Whether a lesson's steps go with it.
+    /// Returns whether lesson steps apply, which they do only to a scene.
     pub fn has_steps(self) -> bool {
         match self {
             Self::Scene { .. } => true,
@@ -76,7 +79,7 @@ impl<'a> Subject<'a> {
         }
     }
 
-    /// The program, if it is the learner's own.
+    /// Returns the source code of the sandbox's program, or `None` outside the sandbox.
     pub fn own_program(self) -> Option<&'a str> {
         match self {
             Self::Sandbox { program, .. } => Some(program),
@@ -84,7 +87,7 @@ impl<'a> Subject<'a> {
         }
     }
 
-    /// The scene's id, or the log's title.
+    /// Returns the scene's ID or the log's title.
     pub(crate) fn name(self) -> &'a str {
         match self {
             Self::Scene { scene, .. } => scene.id,
@@ -93,7 +96,7 @@ impl<'a> Subject<'a> {
         }
     }
 
-    /// When the scene begins, in seconds of its day, if it says so. A log has its own times.
+    /// Returns the scene's start time in seconds since midnight, if it defines one. A log has its own times.
     pub(crate) fn epoch(self) -> Option<u64> {
         self.scene()?.epoch
     }

@@ -1,4 +1,4 @@
-//! On a listed course's map, the tiles of the built-in lessons that have no scene to take a picture from.
+//! Tiles on the map of a teacher's course, for built-in lessons that have no scene to take a picture from.
 
 use lightcone_course::lesson::syllabus::single_puzzles::SinglePuzzle;
 use lightcone_course::lesson::syllabus::{Topic, problem_sets};
@@ -10,10 +10,11 @@ use crate::hand_in::derived::{round_name, source};
 use crate::practice::ways::{Drill, PUZZLES};
 use crate::titles;
 
-/// A line for each tile: an id, an icon, and the keys below it. `_` is an empty key, and equal keys share a colour.
+/// One line per tile: a lesson ID, an icon, and the cells drawn below it. `_` is an empty cell, and equal
+/// cells share a colour.
 const TILES: &str = include_str!("tiles.txt");
 
-/// A lesson's picture in a box of so many pixels.
+/// Draws the tile of the lesson `id` at `size` pixels, if it has one.
 pub fn picture(id: &str, size: (f64, f64)) -> Option<Drawing> {
     let id = if SinglePuzzle::find(id).is_some() { id.rsplit_once('-')?.0 } else { source(id).unwrap_or(id) };
     let (icon, keys) =
@@ -25,12 +26,13 @@ pub fn picture(id: &str, size: (f64, f64)) -> Option<Drawing> {
     Some(named_emblem(icon, &Widget::Keys(keys.split(' ').map(key).collect()), size))
 }
 
-/// A puzzle's title.
+/// Returns a puzzle's title.
 pub fn puzzle_title(single: SinglePuzzle) -> &'static str {
     PUZZLES.iter().find(|drill| drill.id == single.puzzle).map_or(single.puzzle, Drill::says)
 }
 
-/// What stands below a lesson's term: its rounds, its puzzles, its number of problems, or else its own title.
+/// Returns the subtitle of a lesson's tile: its rounds, its puzzles, its number of problems, or else its
+/// title.
 pub fn subtitle(topic: &Topic) -> String {
     let title = titles::lesson(topic).unwrap_or_default();
     let puzzles = Vec::from_iter(SinglePuzzle::all().filter(|it| it.set.id == topic.id).map(puzzle_title));

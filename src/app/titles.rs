@@ -1,7 +1,7 @@
-//! The titles of catalogue entries as the page shows them.
+//! Translated titles and descriptions of scenes, faults, clocks and other catalogue entries.
 //!
-//! An entry holds its English text. A line in the texts that were [loaded](lightcone_words::load) replaces it. The line's
-//! name is made of the entry's ids, as in its package's `words.txt`.
+//! Each entry holds its English text, which a [loaded](lightcone_words::load) translation overrides.
+//! Translation keys are built from the entry's IDs, as in its package's `words.txt`.
 //!
 //! ```
 //! use lightcone_app::{Model, screen, titles};
@@ -27,22 +27,23 @@ fn look_up(name: Arguments<'_>, english: &'static str) -> &'static str {
     lightcone_words::loaded(&name.to_string()).unwrap_or_else(|| translate(english))
 }
 
-/// `scene.ID`: a scene's title.
+/// Returns a scene's title (translation key `scene.ID`).
 pub fn scene(scene: &Scene) -> &'static str {
     look_up(format_args!("scene.{}", scene.id), scene.title)
 }
 
-/// `scene.ID.effect`: what a scene shows.
+/// Returns a summary of what a scene demonstrates (translation key `scene.ID.effect`).
 pub fn scene_effect(scene: &Scene) -> &'static str {
     look_up(format_args!("scene.{}.effect", scene.id), scene.effect)
 }
 
-/// `term.ID`: the field's term for what a lesson teaches.
+/// Returns the technical term for a lesson's topic (translation key `term.ID`).
 pub fn term(topic: &Topic) -> &'static str {
     look_up(format_args!("term.{}", topic.id), topic.term)
 }
 
-/// The title of a built-in lesson: `title.ID`, or that of the scene with its id. Another lesson has none.
+/// Returns a built-in lesson's title, or `None` for other lessons. The translation key is `title.ID`, or
+/// `scene.ID` if the lesson shares its scene's title.
 pub fn lesson(topic: &Topic) -> Option<&'static str> {
     let built_in = syllabus::find(topic.id).filter(|it| it.term == topic.term)?;
     let title = built_in.title()?;
@@ -50,67 +51,67 @@ pub fn lesson(topic: &Topic) -> Option<&'static str> {
     Some(look_up(format_args!("{}.{}", if is_of_scene { "scene" } else { "title" }, topic.id), title))
 }
 
-/// `part.ID`: the title of a part of the course.
+/// Returns the title of a part of the course (translation key `part.ID`).
 pub fn part(part: &Part) -> &'static str {
     look_up(format_args!("part.{}", part.id), part.title)
 }
 
-/// `fault.ID`: the assumption that a fault breaks.
+/// Returns the assumption that a fault breaks (translation key `fault.ID`).
 pub fn fault(fault: &FaultEntry) -> &'static str {
     look_up(format_args!("fault.{}", fault.id), fault.assumption)
 }
 
-/// `fault.ID.effect`: what a fault does.
+/// Returns a description of a fault's effect (translation key `fault.ID.effect`).
 pub fn fault_effect(fault: &FaultEntry) -> &'static str {
     look_up(format_args!("fault.{}.effect", fault.id), fault.effect)
 }
 
-/// `clock.ID`: a clock's title.
+/// Returns a clock's title (translation key `clock.ID`).
 pub fn clock(clock: &ClockEntry) -> &'static str {
     look_up(format_args!("clock.{}", clock.id), clock.title)
 }
 
-/// `clock.ID.line`: a clock's description.
+/// Returns a clock's one-line description (translation key `clock.ID.line`).
 pub fn clock_line(clock: &ClockEntry) -> &'static str {
     look_up(format_args!("clock.{}.line", clock.id), clock.line)
 }
 
-/// `dial.OWNER.ID`: the title of a scene's or a fault's dial.
+/// Returns the title of a scene's or fault's dial (translation key `dial.OWNER.ID`).
 pub fn dial(owner: &str, dial: &Dial) -> &'static str {
     look_up(format_args!("dial.{owner}.{}", dial.id), dial.title)
 }
 
-/// `dial.OWNER.ID.effect`: what a dial does.
+/// Returns a description of a dial's effect (translation key `dial.OWNER.ID.effect`).
 pub fn dial_effect(owner: &str, dial: &Dial) -> &'static str {
     look_up(format_args!("dial.{owner}.{}.effect", dial.id), dial.effect)
 }
 
-/// `dial.OWNER.DIAL.ID`: the title of a choice of the dial named `OWNER.DIAL`.
+/// Returns the title of a choice of the dial named `OWNER.DIAL` (translation key `dial.OWNER.DIAL.ID`).
 pub fn choice(dial: &str, choice: &DialChoice) -> &'static str {
     look_up(format_args!("dial.{dial}.{}", choice.id), choice.title)
 }
 
-/// `claim.SCENE.ID`: what a claim says.
+/// Returns a claim's text (translation key `claim.SCENE.ID`).
 pub fn claim(scene: &str, claim: &Claim) -> &'static str {
     look_up(format_args!("claim.{scene}.{}", claim.id), claim.says)
 }
 
-/// `preset.ID`: a preset's title.
+/// Returns a preset's title (translation key `preset.ID`).
 pub fn preset(preset: &Preset) -> &'static str {
     look_up(format_args!("preset.{}", preset.id), preset.title)
 }
 
-/// `preset.ID.story`: a preset's story.
+/// Returns the story of the incident behind a preset (translation key `preset.ID.story`).
 pub fn preset_story(preset: &Preset) -> &'static str {
     look_up(format_args!("preset.{}.story", preset.id), preset.story)
 }
 
-/// `judge.ID`: an exercise's title.
+/// Returns an exercise's title (translation key `judge.ID`).
 pub fn exercise(id: &str, english: &'static str) -> &'static str {
     look_up(format_args!("judge.{id}"), english)
 }
 
-/// A dial's value with its unit, or the title of the choice.
+/// Formats a dial's value with its unit, or as the title of the selected choice.
 pub fn dial_value(owner: &str, dial: &Dial, value: i64) -> String {
     match usize::try_from(value).ok().and_then(|place| dial.choices.get(place)) {
         Some(chosen) => choice(&format!("{owner}.{}", dial.id), chosen).to_owned(),

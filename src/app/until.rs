@@ -1,6 +1,6 @@
-//! Conditions to run until: an event, a violation, a clock, a node's state.
+//! Stop conditions for *Run until*: an event, a violation, a clock value or a node's state.
 //!
-//! Must not know how the run is driven.
+//! Must not depend on how the run is driven.
 
 use lightcone_analysis::Causality;
 use lightcone_course::scenes::Verdict;
@@ -9,21 +9,21 @@ use lightcone_engine::sim::{Engine, EventKind};
 use lightcone_words::say;
 use serde_json::Value;
 
-/// How a value is compared with the one that is waited for.
+/// An operator that compares a value in a node's state with a target value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Compare {
-    /// It is the same.
+    /// The value equals the target.
     Equal,
-    /// It is another.
+    /// The value differs from the target.
     Different,
-    /// It is a number and at least as large.
+    /// The value is a number greater than or equal to the target.
     AtLeast,
-    /// It is a number and at most as large.
+    /// The value is a number less than or equal to the target.
     AtMost,
 }
 
 impl Compare {
-    /// All of them with the sign that stands for them.
+    /// All comparison operators, with their symbols.
     pub const ALL: [(Self, &'static str); 4] =
         [(Self::Equal, "="), (Self::Different, "≠"), (Self::AtLeast, "≥"), (Self::AtMost, "≤")];
 
@@ -42,37 +42,37 @@ impl Compare {
     }
 }
 
-/// What to run until.
+/// A condition at which a running simulation stops.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Until {
-    /// An event of this kind or of any, at this node or at any.
+    /// An event of the given kind occurs at the given node. `None` matches any kind or node.
     Event(Option<EventKind>, Option<NodeId>),
-    /// The end of the run.
+    /// The run ends.
     End,
-    /// A claim of the scene is broken.
+    /// One of the scene's claims is violated.
     ClaimBroken,
-    /// A message is received before it was sent, by the two nodes' wall clocks.
+    /// A message is received before it was sent, according to the two nodes' wall clocks.
     WallViolation,
-    /// Some event has a Lamport stamp of at least this.
+    /// An event has a Lamport timestamp of at least this value.
     Lamport(u64),
-    /// Some other node knows of this event: its vector stamp has come to include it.
+    /// Another node learns of this event, so that its vector clock includes it.
     Known(EventId),
-    /// A part of a node's memory, named by the fields that lead to it (`seen` or `log.0.value`), compares so.
+    /// A value in a node's state satisfies a comparison.
     Memory {
-        /// The node.
+        /// The node whose state is watched.
         node: NodeId,
-        /// The fields that lead to the value, with dots between.
+        /// The dot-separated path to the value, such as `seen` or `log.0.value`.
         path: String,
-        /// How it is compared.
+        /// The comparison operator.
         compare: Compare,
-        /// With what.
+        /// The target value to compare with.
         value: String,
     },
 }
 
 impl Until {
-    /// The event by which the condition came true in the turn that brought the events from `first` on, if it did:
-    /// the last of the turn where no event did it alone.
+    /// Checks the condition after a turn whose events start at `first`. Returns the event that satisfied it,
+    /// or the last event for a condition on node state.
     pub(crate) fn met(&self, engine: &Engine, causality: &Causality, first: EventId) -> Option<EventId> {
         let trace = engine.trace();
         let mut new = trace.events_from(first.index());
@@ -99,12 +99,12 @@ impl Until {
         }
     }
 
-    /// Whether the condition is about claims, which are checked by the driver.
+    /// Returns whether the condition concerns claims, which the caller has to check itself.
     pub(crate) fn is_about_claims(&self) -> bool {
         matches!(self, Self::ClaimBroken)
     }
 
-    /// What is being waited for, in words.
+    /// Describes the condition, using `name` to name nodes.
     pub fn says(&self, name: impl Fn(NodeId) -> String) -> String {
         match self {
             Self::Event(kind, node) => {
@@ -128,12 +128,12 @@ impl Until {
     }
 }
 
-/// Whether any of these verdicts is that a claim is broken.
+/// Returns whether any of `verdicts` is a violation.
 pub(crate) fn is_any_broken(verdicts: impl IntoIterator<Item = Verdict>) -> bool {
     verdicts.into_iter().any(|verdict| matches!(verdict, Verdict::Broken(_)))
 }
 
-/// The value that these fields lead to.
+/// Looks up a dot-separated path of field names and array indices in a JSON value.
 fn lookup<'v>(memory: &'v Value, path: &str) -> Option<&'v Value> {
     path.split('.').map(str::trim).filter(|field| !field.is_empty()).try_fold(memory, |value, field| {
         match value {

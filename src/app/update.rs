@@ -1,7 +1,7 @@
-//! What each message does to the model.
+//! Defines `Msg` and applies each message to the model.
 //!
-//! Every message leaves the model in a state that can be shown; what cannot be done is said in the status.
-//! Must not know where messages come from.
+//! Every message leaves the model in a displayable state, and failures are reported in the status. Must not
+//! depend on where messages come from.
 
 use lightcone_analysis::stamps::can_be_told;
 use lightcone_course::scenes;
@@ -28,110 +28,111 @@ use crate::until::Until;
 use crate::view::{Axis, Selection, ViewAs};
 use crate::{debugger, screen, titles};
 
-/// Something that a person or the page's clock asks for.
+/// An input to the model, from the user or from the page's animation clock.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Msg {
-    /// Take one turn, or redo the next action of the tape.
+    /// Executes one turn, or redoes the next recorded action.
     Step,
-    /// Go back one turn or action.
+    /// Goes back by one turn or action.
     StepBack,
-    /// Run until this node has taken a turn.
+    /// Runs until this node has an event.
     StepNode(NodeId),
-    /// Play at the chosen speed.
+    /// Starts playback at the selected speed.
     Run,
-    /// Stand still.
+    /// Pauses playback.
     Pause,
-    /// Begin the scene as its author made it. What was done is kept in the history.
+    /// Restarts the scene with its defaults. Earlier branches stay in the history, unless the seed was
+    /// changed.
     Reset,
-    /// Go to the end of what was recorded, or to the end of the run if that was not reached yet.
+    /// Seeks to the end of the recording, or runs on to the end of the run if that has not been reached yet.
     ToEnd,
-    /// Run until something.
+    /// Runs until a condition is met.
     Until(Until),
-    /// So much of the learner's time has passed; take at most so many turns.
+    /// Advances playback after some real time has passed.
     Tick {
-        /// The time that has passed.
+        /// The real time elapsed since the last tick.
         passed: Duration,
-        /// How many turns may be taken now.
+        /// The maximum number of turns to execute in this tick.
         turns_most: u32,
     },
-    /// Play at this speed from now on.
+    /// Sets the playback speed.
     Speed(Speed),
-    /// Go to a turn.
+    /// Seeks to the given turn.
     Seek(u64),
-    /// Go to a place of a branch.
+    /// Switches to a history branch and seeks to a position in it.
     Branch(BranchId, Position),
-    /// Do something by hand.
+    /// Applies a manual intervention, such as crashing a node.
     Act(Act),
-    /// Lose, bring back or delay a message, wherever in the run it was sent.
+    /// Drops, restores or delays a message, wherever in the run it was sent.
     Network(crate::NetworkMsg),
-    /// Let this copy of a message arrive, and see it arrive.
+    /// Delivers this copy of a message immediately.
     DeliverNow(MessageRef),
-    /// Let this happen next: the adversary's move. It is carried out at once.
+    /// Makes the chosen delivery or timer happen next, and executes it immediately.
     Choose(Choice),
-    /// Sets [`Model::is_adversary`], which [`Msg::Choose`] does not need.
+    /// Sets [`Model::is_adversary`]. Deprecated, because [`Msg::Choose`] does not need it.
     #[deprecated]
     Adversary(bool),
-    /// Hold an assumption, or drop it.
+    /// Sets whether the assumption with this ID holds. Passing `false` enables its fault.
     Assume(String, bool),
-    /// Turn a dial, `owner.dial`, to a value.
+    /// Sets the dial named `owner.dial` to a value.
     Dial(String, i64),
-    /// Have switches and dials act from the present instant on, or on the whole run.
+    /// Sets whether settings changes apply from the current time onwards, instead of to the whole run.
     FromNowOn(bool),
-    /// Set what happened somewhere, all of it at once: its title, and what it sets.
+    /// Applies a preset, given by its title and settings.
     Preset(String, Settings),
-    /// Something in the guided form.
+    /// A message for the current lesson.
     Guide(LessonMsg),
-    /// Show the order of this tape that a search has found to break a claim.
+    /// Shows an interleaving that a search has found to violate a claim, given by its settings and tape.
     Order(Settings, Tape),
-    /// Something in the quiz about the run.
+    /// A message for the quiz about the run.
     Quiz(Quizzing),
-    /// Open a scene.
+    /// Opens the scene with this ID.
     Scene(String),
-    /// Start anew with another seed, as the learner wrote it.
+    /// Restarts the run with a new seed, given as the text that the user typed.
     Seed(String),
-    /// Look at the run with other eyes.
+    /// Changes the observer from whose point of view the run is shown.
     ViewAs(ViewAs),
-    /// Show the stamps of this clock.
+    /// Shows the timestamps of the clock with this ID.
     Clock(String),
-    /// Let this run along the diagram.
+    /// Sets the quantity shown on the diagram's time axis.
     Axis(Axis),
-    /// Show or hide a lane.
+    /// Shows or hides a lane.
     Lane(NodeId, bool),
-    /// Show these lanes, in this order.
+    /// Shows these lanes, in this order.
     Lanes(Vec<NodeId>),
-    /// Arrange lanes and axis, move the cut, or take such a change back.
+    /// Changes the layout of the lanes and axis, moves the cut, or undoes such a change.
     Look(ViewMsg),
-    /// Show another run beside this one, or look into it.
+    /// Changes the comparison with other runs.
     Compare(Comparing),
-    /// Search the events.
+    /// Searches the run's events.
     Find(Find),
-    /// Show this in the inspector.
+    /// Changes the selection, which the inspector shows.
     Select(Selection),
-    /// Go to the turn of an event and select it.
+    /// Seeks to an event's turn and selects the event.
     GoTo(EventId),
-    /// Open a link.
+    /// Opens a shared link.
     Open(String),
-    /// Show this execution of the log, by its place.
+    /// Shows the execution with this index in the imported log.
     Execution(usize),
-    /// Put the log away and go back to the session.
+    /// Closes the imported log and returns to the previous session.
     CloseLog,
-    /// Lay something over the page.
+    /// Opens a dialog and pauses playback.
     Dialog(Dialog),
-    /// Take it away again.
+    /// Closes the open dialog.
     Close,
-    /// Put away the notice at this place.
+    /// Dismisses the notification with this index.
     Dismiss(usize),
-    /// Open, close or choose a part of the page.
+    /// Changes the state of the page's panels and tabs.
     Page(PageMsg),
-    /// Something in the hand controls of a step.
+    /// A message from a lesson step's manual controls.
     Hand(crate::HandMsg),
-    /// Choose an instrument, or look at it otherwise.
+    /// Selects an instrument (a specialised view), or changes how it is displayed.
     #[doc(hidden)]
     Instrument(crate::instrument::InstrumentMsg),
 }
 
 impl Model {
-    /// Takes a message.
+    /// Applies a message to the model.
     pub fn update(&mut self, msg: Msg) {
         match msg {
             Msg::Page(change) => return self.page.update(change),
@@ -149,7 +150,7 @@ impl Model {
         let is_move = moves && !matches!(msg, Msg::Tick { .. }) || matches!(msg, Msg::Guide(_));
         replay::prepare(self, &msg);
         let is_debugging = debugger::prepare(self, &msg);
-        // In the Lab the selection stays, since it has the cones.
+        // In the Lab, playback leaves the selection alone, since its cones are shown.
         let played_from =
             (self.is_guided() && matches!(msg, Msg::Run | Msg::Tick { .. })).then(|| self.position());
         self.take(msg);
@@ -194,7 +195,7 @@ impl Model {
                 self.session.rest_at(TrueTime::ZERO);
             }
         }
-        // Another run, or another place in it, is another question.
+        // Changing the run or the position invalidates the quiz question.
         if is_setting || msg.needs_run() || matches!(msg, Msg::Guide(_) | Msg::Order(..)) {
             self.lesson.end_quiz(&mut self.view);
         }
@@ -312,7 +313,7 @@ impl Model {
 
     pub(crate) fn step(&mut self) {
         self.pace = Pace::Still;
-        // What is let happen by hand happens in the same step.
+        // An act that forces an event is redone together with that event's turn.
         let is_let = self.session.next_action_here().is_some_and(lets_happen);
         let together = if self.session.has_action_here() { self.session.together_ahead() } else { 1 };
         let mut done = (0..together).try_for_each(|_| self.advance());
@@ -359,7 +360,7 @@ impl Model {
         }
     }
 
-    /// The scene as its author made it: no other seed, no settings, nothing done by hand.
+    /// Restarts the scene with its default seed and settings, and no manual acts.
     fn reset(&mut self) {
         let (earlier, changes) = (Earlier::before_reset(self), std::mem::take(&mut self.undo));
         self.pace = Pace::Still;
@@ -420,7 +421,7 @@ impl Model {
         self.rerun(settings, Change { says, fault, dial: Some(name.to_owned()) });
     }
 
-    /// A dial of what is assumed not to be turns nothing: whoever turned it should know.
+    /// Warns in the status that a dial has no effect if its fault is disabled.
     fn say_idle(&mut self, owner: &str) {
         let is_held = self.engine().fault(owner).is_some_and(|(is_held, _)| is_held);
         if let Some(entry) = lightcone_faults::find(owner).filter(|_| is_held) {

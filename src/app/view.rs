@@ -1,6 +1,6 @@
-//! How a run is looked at: whose view, which clock, which lanes, which axis, what is selected.
+//! The view settings of a run: observer, clock, lanes, axis and selection.
 //!
-//! It is part of a link and never of a run: looking changes nothing. Must not know how it is drawn.
+//! The view is stored in links but never affects the run. Must not depend on how the run is drawn.
 
 use lightcone_analysis::Frontier;
 use lightcone_diagram::overlays;
@@ -10,8 +10,8 @@ use crate::comparing::Beside;
 use lightcone_course::scenes::{Scene, debris};
 pub use lightcone_diagram::{Axis, Look, Selection, Sight, ViewAs};
 
-/// Each overlay's id, and whether it is on to begin with. A reference to their catalogue would put the code that draws them
-/// into the first chunk of the release page.
+/// Each overlay's ID and whether it is on by default. Copied at compile time, because referring to the
+/// overlay catalogue would pull its drawing code into the release page's first chunk.
 pub(crate) static OVERLAYS: &[(&str, bool)] = &{
     let (mut all, mut place) = ([("", false); overlays::ALL.len()], 0);
     while place < all.len() {
@@ -21,28 +21,28 @@ pub(crate) static OVERLAYS: &[(&str, bool)] = &{
     all
 };
 
-/// How a run is looked at.
+/// The settings that determine how a run is displayed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct View {
-    /// Whose view.
+    /// The observer from whose point of view the run is shown.
     pub view_as: ViewAs,
-    /// The clock whose stamps stand beside the events, by its id in the catalogue of clocks.
+    /// The ID of the clock whose timestamps label the events.
     pub clock: String,
-    /// What runs along the diagram.
+    /// The quantity shown on the diagram's time axis.
     pub axis: Axis,
-    /// What the inspector shows.
+    /// The selected event, message or node, which the inspector shows.
     pub selection: Selection,
-    /// The lanes that are shown, in order; all nodes in their own order if there are none.
+    /// The lanes to show, in order. An empty list shows all nodes in their default order.
     pub lanes: Vec<NodeId>,
-    /// How lanes and axis are arranged.
+    /// Layout options for the lanes and the time axis.
     pub look: Look,
     /// A cut through the run, if there is one.
     pub cut: Option<Frontier>,
-    /// The ids of the overlays that are on, in the order of their catalogue.
+    /// The IDs of the enabled overlays, in catalogue order.
     pub overlays: Vec<&'static str>,
-    /// A second event, held against the selected one.
+    /// A second event to compare with the selected one.
     pub second: Option<EventId>,
-    /// The runs that stand beside the present one.
+    /// The runs being compared with the current one.
     pub beside: Beside,
 }
 
@@ -64,16 +64,19 @@ impl Default for View {
 }
 
 impl View {
-    /// How a scene is looked at first, with these lanes. Its clock's stamps are shown where it is about clocks.
+    /// Returns a scene's initial view with the given lanes. Timestamps are shown if the scene is about
+    /// clocks.
     pub(crate) fn first(scene: &Scene, lanes: Vec<NodeId>) -> Self {
         let mut view = Self { clock: scene.clock.to_owned(), lanes, ..Self::default() };
-        // That scene first asks what the arrows say.
+        // The debris scene starts with the message arrows alone.
         view.show_overlay("stamps", scene.is_about_clocks() && scene.id != debris::ID);
         view
     }
 
-    /// The lanes that are drawn, in order; all if there are none. Whoever looks as a node sees its lane, and where runs
-    /// stand side by side for what it saw nothing else: the other lanes would be empty.
+    /// Returns the lanes to draw, in order. An empty list means all lanes.
+    ///
+    /// A node's view always includes its own lane. When comparing what a node saw in several runs, only that
+    /// lane is drawn, since the others would be empty.
     pub fn drawn_lanes(&self) -> Vec<NodeId> {
         match self.view_as {
             ViewAs::Node(own, Sight::Saw) if !self.beside.rivals.is_empty() => vec![own],
@@ -84,7 +87,8 @@ impl View {
         }
     }
 
-    /// How those are arranged.
+    /// Returns the layout options for the drawn lanes, without grouping or filtering when comparing what one
+    /// node saw.
     pub fn drawn_look(&self) -> Look {
         match self.view_as {
             ViewAs::Node(_, Sight::Saw) if !self.beside.rivals.is_empty() => {
@@ -94,14 +98,14 @@ impl View {
         }
     }
 
-    /// Switches an overlay on or off.
+    /// Turns an overlay on or off.
     pub(crate) fn show_overlay(&mut self, id: &str, is_on: bool) {
         let is_shown = |other: &&str| if *other == id { is_on } else { self.overlays.contains(other) };
         self.overlays = OVERLAYS.iter().map(|(id, _)| *id).filter(is_shown).collect();
     }
 
-    /// The run has so many nodes now instead of `before`. Who has come along with a fault gets a lane; who is not
-    /// there any more is not looked at.
+    /// Updates the view after the node count has changed from `before` to `nodes`. Nodes added by a fault get
+    /// lanes, and references to removed nodes are cleared.
     pub(crate) fn follow_nodes(&mut self, before: usize, nodes: usize) {
         if !self.lanes.is_empty() {
             self.lanes.retain(|lane| lane.index() < nodes);

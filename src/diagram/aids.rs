@@ -1,4 +1,5 @@
-//! A lesson's visual aids as shapes: fuses, marks, ribbons and grips on the lanes, large outcomes, and two runs as twins.
+//! Draws a lesson's visual aids: timeout indicators, icons, ribbons and drag handles on the lanes, large
+//! outcome displays, and two-run comparisons.
 
 mod fuse;
 pub mod names;
@@ -18,48 +19,49 @@ use crate::shape::{Figure, Font, Handle, Point, Shape, Style};
 use crate::source::flight_time;
 use crate::{ArrowKind, Axis, Colour, Stage, Tone};
 
-/// What a step adds to its lanes.
+/// The visual aids that a lesson step adds to the lanes.
 #[derive(Clone, Debug, Default)]
 pub struct LaneAids {
-    /// The fuses of each `fuse` line.
+    /// The timeout indicators, with one set for each `fuse` line of the step.
     pub fuses: Vec<FuseSet>,
-    /// Icons by name, with their places.
+    /// The icons to draw, as (icon name, location).
     pub marks: Vec<(&'static str, Marked)>,
-    /// The messages that are drawn as ribbons.
+    /// The messages drawn as ribbons, whose width shows their transmission time.
     pub ribbons: Vec<Ribbon>,
-    /// An instant to draw as a line across the lanes.
+    /// A deadline to draw as a line across the lanes.
     pub deadline: Option<TrueTime>,
-    /// Whether the cards stand at the end of the lanes, where they cover neither.
+    /// Whether the node cards are placed at the end of the lanes, where they cover neither the ribbons nor
+    /// the deadline.
     pub parks_cards: bool,
 }
 
-/// Where an icon stands.
+/// The location of an icon on the lanes.
 #[derive(Clone, Copy, Debug)]
 pub enum Marked {
-    /// At an event.
+    /// Next to an event.
     Event(EventId),
-    /// As an outline, where a lost message should have arrived.
+    /// Where a lost message would have arrived. The icon is drawn as an outline.
     Lost(MessageId),
 }
 
-/// The aids of a stage, on the screen.
+/// A lesson's visual aids after layout, in screen coordinates.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Placed {
-    /// Behind the arrows.
+    /// Shapes drawn behind the message arrows.
     pub bars: Vec<Figure>,
-    /// In front of them.
+    /// Shapes drawn in front of the message arrows.
     pub signs: Vec<Figure>,
     pub handles: Vec<Handle>,
-    /// The fuses in words.
+    /// A text description of the aids, for screen readers.
     pub description: String,
 }
 
-/// The tips of a stage's fuses that can be dragged.
+/// Returns the drag handles at the ends of a picture's timeout indicators.
 pub fn handles(stage: &Stage) -> &[Handle] {
     &stage.details.aids.handles
 }
 
-/// Places fuses and marks, and keeps labels off them.
+/// Lays out the timeout indicators and icons, and reserves their space so that labels avoid them.
 pub(crate) fn lay(sheet: &mut Sheet<'_>) {
     let aids = &sheet.staging.aids;
     aids.fuses.iter().for_each(|set| fuse::lay(sheet, set));
@@ -87,14 +89,14 @@ pub(crate) fn lay(sheet: &mut Sheet<'_>) {
     }
 }
 
-/// Widens arrows to ribbons, once they are laid.
+/// Widens message arrows into ribbons. The arrows must already be laid out.
 pub(crate) fn lay_ribbons(sheet: &mut Sheet<'_>) {
     if sheet.frame.axis == Axis::TrueTime && sheet.is_outside() {
         ribbon::lay(sheet, &sheet.staging.aids.ribbons);
     }
 }
 
-/// Places the deadline and the grips.
+/// Lays out the deadline and the drag handles on message arrivals.
 pub(crate) fn lay_on_arrows(sheet: &mut Sheet<'_>) {
     let staging = sheet.staging;
     if sheet.frame.axis != Axis::TrueTime || !sheet.is_outside() {
@@ -131,7 +133,7 @@ fn deadline(sheet: &mut Sheet<'_>, at: TrueTime) {
     );
 }
 
-/// A knob on each arrival, to show that it can be dragged.
+/// Draws a knob on each message arrival to show that it can be dragged.
 fn grips(sheet: &mut Sheet<'_>) {
     let (frame, picture) = (sheet.frame, &sheet.picture);
     let radius = if frame.gap < 100.0 { 8.0 } else { 10.0 };
@@ -153,7 +155,7 @@ fn grips(sheet: &mut Sheet<'_>) {
     knobs.into_iter().for_each(|at| sheet.block(at, radius));
 }
 
-/// Where an instant stands on a node's lane, if the axis is one of time.
+/// Returns the coordinate of time `at` on a node's lane, or `None` if the axis does not show physical time.
 fn along(sheet: &Sheet<'_>, node: NodeId, at: TrueTime) -> Option<f64> {
     match sheet.frame.axis {
         Axis::TrueTime => Some(sheet.frame.x(at.0 as f64)),

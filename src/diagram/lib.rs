@@ -1,16 +1,27 @@
-//! Draws a trace as SVG, canvas calls or text. It needs neither scenes nor a browser.
+//! Draws a trace as SVG, canvas calls or text, without depending on scenes or a browser.
 //!
-//! 1. Layout: [`space_time`] makes a [`Picture`] of plain data for a [`View`], with its [`overlays`], and [`stage()`]
-//!    adds the nodes' cards. [`network::picture`] does the same for the network.
-//! 2. Shapes: [`Picture::draw`] and [`network::NetworkPicture::draw`] give a [`Drawing`], whose colours are still [`Tone`]s.
-//! 3. Output: [`svg::write`] or [`canvas::paint`].
+//! Drawing has three phases:
 //!
-//! `instruments` draws large views of one kind of state, such as logs or a queue, and `aids` a lesson's fuses, outcomes and
-//! twins. `lettered` lays out the diagrams of Draw and Practice, `board` those of Step, and `exchange` a few messages with all
-//! their labels. `place` finds room for labels.
+//! 1. **Layout.** [`space_time`] lays out a [`Source`] for a [`View`] as a [`Picture`] of plain data,
+//!    including its [`overlays`]. [`stage()`] also adds the nodes' state cards, and [`network::picture`]
+//!    lays out the network instead.
+//! 2. **Shapes.** [`Picture::draw`] and [`network::NetworkPicture::draw`] produce a [`Drawing`], whose
+//!    colours are still semantic [`Tone`]s.
+//! 3. **Output.** [`svg::write`] or [`canvas::paint`] renders the drawing.
 //!
-//! The descriptions for screen readers come from the same picture, so they match what is drawn. [`chart`] lays out plots,
-//! [`grid`] the fault matrix, and [`text`] writes a run for a terminal.
+//! Descriptions for screen readers are derived from the same picture, so they match what is drawn.
+//!
+//! | Module | Purpose |
+//! |---|---|
+//! | [`chart`] | plots |
+//! | [`grid`] | the fault matrix |
+//! | [`text`] | a run as text for a terminal |
+//! | `instruments` | large views of one kind of state, such as logs or a queue |
+//! | `aids` | a lesson's timeout indicators, outcomes and two-run comparisons |
+//! | `lettered` | the diagrams of the Draw and Practice screens |
+//! | `board` | the diagrams of the Step screen |
+//! | `exchange` | a few messages with all their labels |
+//! | `place` | label placement |
 //!
 //! # Example
 //! ```
@@ -105,7 +116,7 @@ pub use strip::Strip;
 pub use theme::{Colour, Theme, Tone};
 pub use view::{Axis, Selection, Sight, View, ViewAs, Window};
 
-/// The texts of this package, for `say!`.
+/// The UI strings of this package, used by `say!`.
 #[doc(hidden)]
 pub const WORDS: lightcone_words::Catalogue = lightcone_words::catalogue!(include_str!("words.txt"));
 use lightcone_words::translated as plain_text;

@@ -1,4 +1,5 @@
-//! A timeout as a bar on the lane of the node that waits. It fills as time passes, and its tip may be a handle.
+//! Draws a *fuse*: a timeout shown as a bar on the waiting node's lane. The bar fills as time passes, and its
+//! end may be a drag handle.
 
 use lightcone_engine::base::{NodeId, TrueTime};
 use lightcone_words::say;
@@ -13,29 +14,29 @@ use crate::words::rough;
 use crate::{ViewAs, decimal_step};
 
 const AMBER: Tone = Tone::Stage(Colour::Amber);
-/// So many of a line's latest fuses are drawn, and so many described.
+/// Maximum number of a set's most recent timeout indicators that are drawn, and that are described in text.
 const MAX_DRAWN: usize = 200;
 const MAX_DESCRIBED: usize = 6;
 
-/// One wait of a node, as far as it has come.
+/// One timeout of a node, drawn as a bar that fills over time.
 #[derive(Clone, Copy, Debug)]
 pub struct Fuse {
-    /// Who waits.
+    /// The waiting node.
     pub node: NodeId,
-    /// When it was lit.
+    /// The time at which the timeout started.
     pub from: TrueTime,
-    /// When it burns down.
+    /// The time at which the timeout expires.
     pub due: TrueTime,
-    /// When it was put out, if it has been.
+    /// The time at which the timeout was cancelled, if it was.
     pub put_out: Option<TrueTime>,
 }
 
-/// Fuses of one kind.
+/// The timeout indicators for one kind of timer.
 #[derive(Clone, Debug)]
 pub struct FuseSet {
-    /// In the order in which they were lit.
+    /// The timeouts, ordered by start time.
     pub fuses: Vec<Fuse>,
-    /// The dial that the learner can turn by a tip, with its name.
+    /// The name and state of the dial that the learner adjusts by dragging an indicator's end.
     pub dial: Option<(String, DialState)>,
 }
 
@@ -46,7 +47,7 @@ pub(super) fn lay(sheet: &mut Sheet<'_>, set: &FuseSet) {
     for (place, fuse) in fuses.iter().enumerate() {
         let is_seen = !matches!(sheet.view.view_as, ViewAs::Node(own, _) if own != fuse.node);
         let Some(row) = sheet.row(fuse.node).filter(|_| is_seen) else { continue };
-        // The rest of one that is lit anew would lie under the next.
+        // Truncate a restarted timeout, whose remainder would lie under the next bar.
         let is_renewed =
             fuses[place + 1..].iter().any(|next| next.node == fuse.node && Some(next.from) == fuse.put_out);
         let burnt = fuse.put_out.unwrap_or(now).min(fuse.due);
@@ -93,7 +94,7 @@ pub(super) fn lay(sheet: &mut Sheet<'_>, set: &FuseSet) {
     }
 }
 
-/// A fuse's state, as the kind of its figure and as a sentence.
+/// Returns a timeout's state as a figure kind (such as `burning`) and as a sentence.
 fn describe(node: &str, fuse: &Fuse, now: TrueTime) -> (&'static str, String) {
     let length = rough(fuse.due.since(fuse.from));
     match fuse.put_out {
@@ -103,7 +104,8 @@ fn describe(node: &str, fuse: &Fuse, now: TrueTime) -> (&'static str, String) {
     }
 }
 
-/// Writes the length beside the bar: as a grip at its tip, if a dial that has none yet sets it.
+/// Labels a timeout's bar with its duration. If a dial sets the duration and has no handle yet, the label
+/// becomes a drag handle at the bar's end.
 fn label(
     sheet: &mut Sheet<'_>,
     fuse: &Fuse,
@@ -144,7 +146,7 @@ fn label(
     let Some((effect, dial)) = dial else { return };
     let scale = (frame.right - frame.left) / frame.window.length();
     let step = (decimal_step(4.0 / scale) as i64).max(1);
-    // The grip reaches over the tip itself.
+    // The handle's hit area also covers the end of the bar.
     let (inward, more) = (frame.turned(Point::new(0.0, -side * 11.0)), frame.turned(Point::new(0.0, 22.0)));
     sheet.details.aids.handles.push(Handle {
         effect,

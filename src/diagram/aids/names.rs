@@ -1,4 +1,5 @@
-//! Finds where a drawing writes a name, so that a question or a sentence can refer to it in any picture.
+//! Locates a name in a finished drawing, so that questions and captions can refer to it in any kind of
+//! picture.
 
 use lightcone_words::say;
 
@@ -6,7 +7,7 @@ use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::written;
 use crate::theme::Tone;
 
-/// A text of a drawing.
+/// A text shape in a drawing, with its bounding box and colour.
 struct Text<'a> {
     words: &'a str,
     area: Rect,
@@ -22,7 +23,7 @@ fn texts(drawing: &Drawing) -> impl Iterator<Item = Text<'_>> {
     })
 }
 
-/// The first text that is this name, or else the first that abbreviates it.
+/// Finds the first text that equals `name`, or else the first that is a truncated form of it.
 fn find<'a>(drawing: &'a Drawing, name: &str) -> Option<Text<'a>> {
     let abbreviates = |text: &Text<'_>| {
         text.words.strip_suffix('…').is_some_and(|start| !start.is_empty() && name.starts_with(start))
@@ -30,24 +31,24 @@ fn find<'a>(drawing: &'a Drawing, name: &str) -> Option<Text<'a>> {
     texts(drawing).find(|text| text.words == name).or_else(|| texts(drawing).find(abbreviates))
 }
 
-/// The colour in which a name is written, if its node has one of its own.
+/// Returns the colour in which `name` is drawn, if its node has a distinctive colour.
 pub fn tone(drawing: &Drawing, name: &str) -> Option<Tone> {
     find(drawing, name)?.tone.filter(|tone| is_of_thing(*tone))
 }
 
-/// The colour of the box on which a label is written, if one is.
+/// Returns the outline colour of the box that contains `label`, if there is one.
 pub fn tone_of_chip(drawing: &Drawing, label: &str) -> Option<Tone> {
     let is_label = |(shape, _): &(Shape, Style)| matches!(shape, Shape::Text { text, .. } if text == label);
     let chips = drawing.layers.iter().flatten().filter(|figure| figure.shapes.iter().any(is_label));
     chips.flat_map(|chip| &chip.shapes).filter_map(|(_, style)| style.stroke).find(|tone| is_of_thing(*tone))
 }
 
-/// Whether a tone is one of those that tell things apart.
+/// Returns whether `tone` is a distinctive colour that identifies a node or message.
 fn is_of_thing(tone: Tone) -> bool {
     matches!(tone, Tone::Stage(_)) && tone.filling() != Tone::Ink.filling()
 }
 
-/// Rings a name, and puts a question mark beside it where that covers the least text.
+/// Draws a ring around `name`, and a question mark next to it where that covers the least text.
 pub fn mark_asked(drawing: &mut Drawing, name: &str) {
     let Some(Text { area, .. }) = find(drawing, name) else { return };
     let ring = Rect::around(area.middle(), (area.width + 12.0, area.height + 4.0));
@@ -69,12 +70,12 @@ pub fn mark_asked(drawing: &mut Drawing, name: &str) {
     drawing.description.extend([" ", &say!("summary.asked-node", name)]);
 }
 
-/// The radius and font of a question mark in a drawing of this width.
+/// Returns the radius and font of the question mark for a drawing of this width.
 pub(crate) fn mark_size(width: f64) -> (f64, Font) {
     if width < 600.0 { (10.0, Font::Bold) } else { (15.0, Font::Large) }
 }
 
-/// A question mark in a disc.
+/// Draws a question mark in a circle.
 pub(crate) fn question_mark(at: Point, width: f64) -> Figure {
     let (radius, font) = mark_size(width);
     let shapes = vec![

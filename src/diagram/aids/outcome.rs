@@ -1,17 +1,17 @@
-//! A large readout: a value with its words, a row of icons, and a verdict.
+//! Draws a run's outcome as a large readout with a labelled value, a row of icons and a verdict.
 
 use super::pictogram::{self, State};
 use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect};
 use crate::stage::chip::written;
 use crate::theme::{Colour, Tone};
 
-/// More icons than these cannot be counted at a glance, so one stands for all.
+/// Maximum number of icons in a row. More cannot be counted at a glance, so a single icon is drawn instead.
 const MAX_ICONS: usize = 8;
-/// The distance of icons, as a share of their size.
+/// Distance between icon centres, as a multiple of the icon size.
 const PITCH: f64 = 1.12;
-/// The height of a line, as a share of its font's size.
+/// Line height, as a multiple of the font size.
 const LEADING: f64 = 1.2;
-/// The fonts of value, words and note, and the size of an icon; the largest first.
+/// The sizes to try, largest first, as (value font, label font, note font, icon size).
 const SIZES: [(Font, Font, Font, f64); 6] = [
     (Font::Giant, Font::Huge, Font::Large, 62.0),
     (Font::Giant, Font::Larger, Font::Medium, 48.0),
@@ -21,26 +21,26 @@ const SIZES: [(Font, Font, Font, f64); 6] = [
     (Font::Value, Font::Tiny, Font::Tiny, 14.0),
 ];
 
-/// An outcome at one instant.
+/// A large readout of a run's result at one point in time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Outcome {
-    /// The number with its unit, or a word.
+    /// The displayed value: a number with its unit, or a word.
     pub value: String,
-    /// What it counts.
+    /// The label that says what the value measures.
     pub words: String,
-    /// What the verdict means.
+    /// A short explanation of the verdict.
     pub note: String,
-    /// `None` while there is no verdict.
+    /// Whether the outcome is good, or `None` if there is no verdict yet.
     pub is_good: Option<bool>,
-    /// The icon, and how many of it are right, missing and too many.
+    /// The icon's name, and the numbers of correct, missing and surplus icons to draw.
     pub icons: Option<(&'static str, [usize; 3])>,
 }
 
-/// Texts side by side.
+/// A line of text segments, each with its font.
 type Line = Vec<(String, Font)>;
 
 impl Outcome {
-    /// The note behind a sign, so that the verdict does not rest on colour.
+    /// Returns the note prefixed with a tick or cross, so that the verdict does not rely on colour alone.
     fn verdict(&self) -> String {
         let sign = self.is_good.map_or("", |is_good| if is_good { "✓" } else { "✕" });
         format!("{sign} {}", self.note).trim().to_owned()
@@ -62,7 +62,8 @@ impl Outcome {
             .collect()
     }
 
-    /// The text in lines of a width. The note's line is there even if it is empty, so that a verdict moves nothing.
+    /// Wraps the outcome's text to `width`. A line is reserved for the note, so that nothing moves when the
+    /// verdict appears.
     fn lines(&self, (large, medium, small): (Font, Font, Font), width: f64) -> Vec<Line> {
         let broken = |text: &str, font: Font| {
             wrapped(text, font, width).into_iter().map(move |line| vec![(line, font)])
@@ -77,7 +78,8 @@ impl Outcome {
         lines
     }
 
-    /// The outcome in the largest size that fits a box, with its icons above the text or before it.
+    /// Draws the outcome at the largest size that fits `room`, with the icons above or to the left of the
+    /// text.
     fn figures(&self, room: Rect) -> Vec<Figure> {
         let (states, middle) = (self.states(), room.middle());
         let is_beside = room.width > 2.2 * room.height || room.height < 70.0;
@@ -94,7 +96,7 @@ impl Outcome {
             let height = above + lines.iter().map(line_height).sum::<f64>();
             (Rect::around(middle, (width, height)), lines, icon, Point::new(before, above))
         };
-        // Neighbours in a narrow band would differ too much in size.
+        // Skip the largest sizes in a narrow band, where adjacent outcomes would differ too much.
         let fitting = SIZES
             .into_iter()
             .skip(if is_beside && room.width < 200.0 { 3 } else { 0 })
@@ -150,7 +152,7 @@ fn line_height(line: &Line) -> f64 {
     line.first().map_or(0.0, |(_, font)| LEADING * font.size())
 }
 
-/// Breaks a text between words.
+/// Wraps `text` at word boundaries to fit `width`.
 pub(super) fn wrapped(text: &str, font: Font, width: f64) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in text.split_whitespace() {
@@ -162,7 +164,7 @@ pub(super) fn wrapped(text: &str, font: Font, width: f64) -> Vec<String> {
     lines
 }
 
-/// Outcomes in equal shares of a box: side by side in a flat one, else one below the other.
+/// Draws outcomes in equal parts of `room`: side by side if it is wide, and stacked otherwise.
 pub(super) fn layers(outcomes: &[Outcome], room: Rect) -> Vec<Vec<Figure>> {
     let count = outcomes.len() as f64;
     let (width, height) = (room.width / count, room.height / count);
@@ -174,7 +176,7 @@ pub(super) fn layers(outcomes: &[Outcome], room: Rect) -> Vec<Vec<Figure>> {
     figures.map(|figure| vec![figure]).collect()
 }
 
-/// Outcomes as text.
+/// Describes outcomes as plain text.
 pub fn describe(outcomes: &[Outcome]) -> String {
     let one = |outcome: &Outcome| {
         let head = format!("{} {}", outcome.value, outcome.words);
@@ -183,7 +185,7 @@ pub fn describe(outcomes: &[Outcome]) -> String {
     outcomes.iter().map(one).collect::<Vec<_>>().join("; ")
 }
 
-/// Outcomes as a band of this size, to stand above a picture.
+/// Draws outcomes as a horizontal band of the given size, for display above a picture.
 pub fn band(outcomes: &[Outcome], (width, height): (f64, f64)) -> Drawing {
     let room = Rect::around(
         Point::new(width / 2.0, height / 2.0),

@@ -1,26 +1,26 @@
-//! The icons of marks and outcomes.
+//! The icons drawn on lanes and in outcome displays.
 
 use crate::shape::{Figure, Point, Shape, Style};
 use crate::stage::icons::{self, arc, disc, rect};
 use crate::theme::{Colour, Tone};
 
-/// The side of the square in which the outlines are given.
+/// Side length of the square in which icon outlines are defined.
 const SIDE: f64 = 24.0;
-/// The icon that shows an outcome by its altitude, and how many icons wide that picture is.
+/// The icon that shows an outcome as a satellite's altitude, and the width of that picture in icons.
 pub(super) const SATELLITE: &str = "satellite";
 pub(super) const ORBIT_WIDTH: usize = 3;
 
-/// Whether a thing is there, and should be.
+/// Whether the item that an icon represents is present, still expected, missing or surplus.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum State {
     Present,
-    /// It may still come.
+    /// The item is not there yet, but may still arrive.
     Awaited,
     Missing,
     Extra,
 }
 
-/// The icon of this name in a square of so many pixels.
+/// Draws the icon `name` in a square of `size` pixels centred on `at`.
 pub(super) fn figure(name: &'static str, at: Point, size: f64, state: State) -> Figure {
     let scale = size / SIDE * if state == State::Extra { 0.8 } else { 1.0 };
     let part = |(paint, outline): (Colour, Vec<(f64, f64)>)| {
@@ -55,7 +55,7 @@ pub(super) fn figure(name: &'static str, at: Point, size: f64, state: State) -> 
     Figure { shapes, ..Figure::new(class, name, Tone::Ink) }
 }
 
-/// A planet, the target orbit, and a satellite whose altitude is the value.
+/// Draws a planet, the target orbit, and a satellite whose altitude represents the value.
 pub(super) fn orbit(
     planet: Point,
     size: f64,
@@ -88,7 +88,7 @@ pub(super) fn orbit(
     vec![sky, figure(SATELLITE, planet.moved(altitude, 0.0), 0.8 * size, State::Present)]
 }
 
-/// The silhouette first.
+/// Returns the coloured polygons of the icon `name`, starting with its silhouette.
 fn parts(name: &str) -> Vec<(Colour, Vec<(f64, f64)>)> {
     let bow = |middle, radius: f64, from, to| arc(middle, (radius, radius), from, to);
     match name {

@@ -1,4 +1,5 @@
-//! Messages as ribbons: the arrow is the first byte, and the width the time that all bytes take. A bar adds both up.
+//! Draws messages as ribbons. The arrow follows the first byte, and the ribbon's width is the transmission
+//! time. A bar shows the total latency and transmission time.
 
 use lightcone_engine::base::{Duration, MessageId, TrueTime};
 use lightcone_engine::sim::Trace;
@@ -12,25 +13,27 @@ use crate::words::rough;
 const TRAVEL: Tone = Tone::Stage(Colour::Violet);
 const BYTES: Tone = Tone::Stage(Colour::Amber);
 const BYTES_FILL: Tone = Tone::Stage(Colour::Gold);
-/// A chip would cover the neighbours of an arrow that slants less than this, in pixels.
+/// Minimum extent of an arrow along the time axis, in pixels, for it to carry a label chip. On a steeper
+/// arrow the chip would cover its neighbours.
 const MIN_SLANT: f64 = 60.0;
 
-/// A message's way over a link of finite bandwidth.
+/// The timing of a message on a link with finite bandwidth.
 #[derive(Clone, Copy, Debug)]
 pub struct Ribbon {
     message: MessageId,
     sent: TrueTime,
-    /// When its first byte leaves.
+    /// The time at which the message's first byte is transmitted.
     leaves: TrueTime,
-    /// How long it has waited for the link by then.
+    /// How long the message waited for the link before transmission.
     queued: Duration,
-    /// From its first byte to its last.
+    /// The time taken to transmit the message, from its first byte to its last.
     transmission: Duration,
     received: TrueTime,
 }
 
 impl Ribbon {
-    /// Those of the messages that have arrived. The trace may reach beyond the present.
+    /// Returns the ribbons of all messages that arrive in `trace`, which may extend beyond the displayed
+    /// time.
     pub fn all(trace: &Trace) -> Vec<Self> {
         let of = |message| {
             let fate = trace.fate(message);
@@ -48,14 +51,15 @@ impl Ribbon {
         trace.message_ids().filter_map(of).collect()
     }
 
-    /// How long it has waited for other messages' bytes and for its own, in nanoseconds.
+    /// Returns the time that the message has spent queued and in transmission by `now`, in nanoseconds.
     fn spent_on_bytes(&self, now: TrueTime) -> u64 {
         let passed = |length: Duration, end: TrueTime| length.0.saturating_sub(end.0.saturating_sub(now.0));
         passed(self.queued, self.leaves) + passed(self.transmission, self.received)
     }
 }
 
-/// Widens the arrows, which must be laid, and adds the bar unless a question is open.
+/// Widens the already laid-out arrows into ribbons, and adds the bar of total times unless a question is
+/// open.
 pub(super) fn lay(sheet: &mut Sheet<'_>, ribbons: &[Ribbon]) {
     let (trace, end) = (sheet.source.trace, TrueTime(sheet.frame.window.to as u64));
     let now = sheet.view.present(trace.now()).min(end);
@@ -69,7 +73,7 @@ pub(super) fn lay(sheet: &mut Sheet<'_>, ribbons: &[Ribbon]) {
             sheet.chipped.insert(place);
             if trace.is_reply(ribbon.message) {
                 replies += 1;
-                // Several round trips are numbered.
+                // If there are several round trips, number them.
                 let item = sheet.items.get(&ribbon.message).filter(|_| ribbons.len() <= 2);
                 let text = item.map_or_else(|| replies.to_string(), |item| item.text.clone());
                 label(sheet, ribbon, &text, now);
@@ -81,7 +85,8 @@ pub(super) fn lay(sheet: &mut Sheet<'_>, ribbons: &[Ribbon]) {
     }
 }
 
-/// Makes an arrow the leading edge of its ribbon, and gives its whole slant in pixels.
+/// Draws a ribbon with its arrow as the leading edge. Returns the full arrow's extent along the time axis, in
+/// pixels.
 fn widen(sheet: &mut Sheet<'_>, place: usize, ribbon: &Ribbon, now: TrueTime) -> Option<f64> {
     let (trace, frame) = (sheet.source.trace, sheet.frame);
     let (from, to) = sheet.y(trace.sender(ribbon.message)).zip(sheet.y(trace.receiver(ribbon.message)))?;
@@ -107,7 +112,7 @@ fn widen(sheet: &mut Sheet<'_>, place: usize, ribbon: &Ribbon, now: TrueTime) ->
     Some(slant)
 }
 
-/// A text outside the sender's lane, where the ribbon leaves it.
+/// Places a label outside the sender's lane, where the ribbon starts.
 fn label(sheet: &mut Sheet<'_>, ribbon: &Ribbon, text: &str, now: TrueTime) {
     let row = sheet.row(sheet.source.trace.sender(ribbon.message));
     let Some(row) = row.filter(|_| ribbon.leaves <= now) else { return };
@@ -117,7 +122,8 @@ fn label(sheet: &mut Sheet<'_>, ribbon: &Ribbon, text: &str, now: TrueTime) {
     sheet.put(text, [10.0, 14.0].map(|off| Point::new(x, row.y + row.outward * (size.y / 2.0 + off))));
 }
 
-/// The bar of the last arrival and the chain of messages that led to it: their travel, and then their bytes.
+/// Draws a bar that splits the time to the last arrival into latency and transmission, summed over the chain
+/// of messages that led to it.
 fn add_up(sheet: &mut Sheet<'_>, ribbons: &[Ribbon], now: TrueTime) {
     let (trace, frame) = (sheet.source.trace, sheet.frame);
     let cause =
@@ -128,7 +134,7 @@ fn add_up(sheet: &mut Sheet<'_>, ribbons: &[Ribbon], now: TrueTime) {
     let Some(row) = has_begun.then(|| sheet.row(trace.sender(first.message))).flatten() else { return };
     let whole = last.received.min(now).since(first.sent).0;
     let rest = whole.saturating_sub(chain.iter().map(|it| it.spent_on_bytes(now)).sum());
-    // In whole milliseconds, so that the written parts add up.
+    // Use whole milliseconds, so that the displayed parts add up.
     let travel = Duration::millis(rest / 1_000_000);
     let bytes = Duration(if rest == whole { 0 } else { whole - travel.0 });
     let parts = [
@@ -136,7 +142,7 @@ fn add_up(sheet: &mut Sheet<'_>, ribbons: &[Ribbon], now: TrueTime) {
         (bytes, say!("ribbon.bytes", time = rough(bytes)), BYTES, BYTES_FILL),
     ];
     let (thick, font) = if frame.gap < 100.0 { (6.0, Font::Bold) } else { (12.0, Font::Value) };
-    // A tag hides the line of the present.
+    // The tag font's background hides the line that marks the current time.
     let font = if sheet.view.shows("now") { Font::Tag } else { font };
     let (mut start, mut free) = (first.sent, frame.left);
     for (length, text, ink, fill) in parts.into_iter().filter(|part| part.0 > Duration::ZERO) {

@@ -1,6 +1,7 @@
-//! Two runs on one scale, one below the other, each on a panel with its title and outcomes.
+//! Draws *twins*: two runs on the same scale, one above the other, each in a panel with its title and
+//! outcomes.
 //!
-//! In a small box they take turns: one panel is folded to its title and outcomes, and a tap on it opens it.
+//! If space is short, one panel is collapsed to its title and outcomes, and tapping it expands it.
 
 use lightcone_engine::sim::Icon;
 use lightcone_words::say;
@@ -14,36 +15,37 @@ use crate::stage::icons;
 use crate::theme::Tone;
 use crate::{LabelMemory, Source, Stage, Staging, View, words};
 
-/// Below this width title and outcomes stand above the picture, and not beside it.
+/// Width in pixels below which the title and outcomes are placed above the picture instead of beside it.
 const NARROW: f64 = 600.0;
-/// Below this height two narrow pictures would have no room for labels between their lanes.
+/// Height in pixels below which two narrow pictures would have no space for labels between their lanes.
 const LOW: f64 = 420.0;
-/// The line of a folded panel that says how to open it.
+/// Height in pixels of the line in a collapsed panel that says how to expand it.
 const CUE: f64 = 16.0;
-/// The entry of an instrument's positions that says which twin is open: 0 for the upper one, 1 for the lower.
+/// The key in an instrument's positions that stores which panel is expanded: 0 for the upper, 1 for the
+/// lower.
 pub const OPEN: &str = "open-twin";
-/// Around a panel.
+/// Margin around a panel, in pixels.
 const MARGIN: f64 = 4.0;
-/// The stage's rows for its ruler and its legend, which twins leave out.
+/// Heights in pixels of the diagram's time ruler and legend, which a two-run comparison omits.
 const RULER: f64 = 34.0;
 const FOOT: f64 = 14.0;
-/// The text twin lists so many of a run's latest events.
+/// Maximum number of a run's most recent events listed in the text alternative.
 const MAX_ROWS: usize = 40;
 
-/// One of the two runs.
+/// One of the two runs in a comparison.
 pub struct Half<'a> {
-    /// What is special about it.
+    /// The title that distinguishes this run from the other.
     pub title: &'a str,
-    /// Its picture, of the size that [`Panel::picture_size`] gives.
+    /// The run's picture, drawn at [`Panel::picture_size`].
     pub picture: Instrument,
-    /// How it turns out.
+    /// The run's outcomes.
     pub outcomes: Vec<Outcome>,
 }
 
-/// The places on an open panel at the top.
+/// The layout of an expanded comparison panel in the upper position.
 pub struct Panel {
     size: (f64, f64),
-    /// The twin that is open, if they take turns.
+    /// The index of the expanded panel, or `None` if both are shown.
     open: Option<usize>,
     whole: Rect,
     title: Rect,
@@ -52,7 +54,7 @@ pub struct Panel {
 }
 
 impl Panel {
-    /// The panel for twins of this size, each with so many outcomes at most.
+    /// Computes the panel layout for a comparison of `size` pixels, with up to `outcomes` outcomes per run.
     pub fn new(size: (f64, f64), outcomes: usize) -> Self {
         let side = if size.0 < NARROW { MARGIN } else { 3.0 * MARGIN };
         let whole = Rect::new(side, 1.0, size.0 - 2.0 * side, size.1 / 2.0 - 2.0 * MARGIN);
@@ -75,7 +77,7 @@ impl Panel {
         Self { size, open: None, whole, title, outcomes, picture }
     }
 
-    /// Folds all but this twin, if the box is too small for both.
+    /// Collapses the panel other than `open` if there is not enough space for both.
     pub fn taking_turns(mut self, open: usize) -> Self {
         if self.size.0 < NARROW && self.size.1 < LOW {
             self.open = Some(open.min(1));
@@ -93,7 +95,7 @@ impl Panel {
         self.open.is_some_and(|open| open != nth)
     }
 
-    /// How far the lower panel stands below the upper one.
+    /// Returns the vertical offset of the lower panel from the upper one.
     fn pitch(&self) -> f64 {
         match self.open {
             None => self.size.1 / 2.0,
@@ -102,12 +104,12 @@ impl Panel {
         }
     }
 
-    /// The size of each run's picture.
+    /// Returns the size of each run's picture.
     pub fn picture_size(&self) -> (f64, f64) {
         (self.picture.width.floor().max(1.0), self.picture.height.floor().max(1.0))
     }
 
-    /// Both runs as one instrument.
+    /// Combines the pictures of both runs into one instrument.
     pub fn compose(&self, halves: [Half<'_>; 2]) -> Instrument {
         let (width, height) = self.size;
         let drawing = Drawing { width, height, title: say!("twins.title").to_owned(), ..Drawing::default() };
@@ -120,7 +122,7 @@ impl Panel {
                 picture.targets.clear();
             }
             shift(&mut picture, self.picture.x, self.picture.y);
-            // The open one keeps its target, which may have the focus.
+            // The expanded panel keeps its button, which may have keyboard focus.
             picture.targets.extend(self.open.map(|_| self.opener(nth, title)));
             picture.drawing.layers.insert(0, vec![self.ground(title, is_folded)]);
             picture.drawing.layers.extend(outcome::layers(&outcomes, self.outcomes));
@@ -190,7 +192,8 @@ impl Panel {
     }
 }
 
-/// A run's lanes as the picture of a twin. `cast` has the nodes' icons; with `can_lose`, a tap loses a message.
+/// Draws a run's lanes for one panel of a comparison. `cast` holds the nodes' icons. With `can_lose`, tapping
+/// a message drops it.
 pub fn lanes(
     source: &Source<'_>,
     view: &View,
@@ -201,7 +204,7 @@ pub fn lanes(
 ) -> Instrument {
     let mut tall = View { height: view.height + RULER, below: -FOOT, ..view.clone() };
     tall.overlays.retain(|id| !matches!(*id, "now" | "legend"));
-    // The title tells why a message is lost, and its cross that it is.
+    // When narrow, omit loss labels: the title gives the reason, and the cross shows the loss.
     staging.has_bare_losses = view.width < NARROW;
     let mut stage = memory.stage(source, &tall, &staging, is_moving);
     stage.picture.ticks.clear();
@@ -211,7 +214,7 @@ pub fn lanes(
         let size = (0.36 * frame.gap).min(44.0);
         let at =
             Point::new(frame.left - 12.0 - Font::Bold.width(&lane.text) / 2.0, lane.y - size / 2.0 - 8.0);
-        // A label may reach that far, and must stay legible.
+        // Draw the icon in the bottom layer, so that an overlapping label stays legible.
         let icon = cast.get(lane.node.index()).map(|icon| icons::figure(*icon, at, size / icons::SIZE));
         drawing.layers.insert(0, Vec::from_iter(icon));
     }
@@ -226,7 +229,7 @@ pub fn lanes(
     half
 }
 
-/// A target on each message's chip, or else on its arrow.
+/// Returns a tap target for dropping each message, on its label chip or else on its arrow.
 fn targets(source: &Source<'_>, stage: &Stage) -> Vec<Target> {
     let mut targets: Vec<Target> = Vec::new();
     for arrow in &stage.picture.arrows {
