@@ -148,7 +148,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_path_leads_through_fields_and_places() {
+    fn lookup_follows_field_names_and_array_indices() {
         let memory = serde_json::json!({"log": [{"value": 7}], "name": "a"});
         assert_eq!(lookup(&memory, "log.0.value"), Some(&Value::from(7)));
         assert_eq!(lookup(&memory, "log.1"), None);
@@ -158,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn values_are_compared_as_their_signs_say() {
+    fn comparison_operators_match_their_symbols() {
         let found = Value::from(7);
         for (compare, of) in [
             (Compare::Equal, [false, true, false]),
