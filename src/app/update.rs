@@ -44,7 +44,7 @@ pub enum Msg {
     /// Restarts the scene with its defaults. Earlier branches stay in the history, unless the seed was
     /// changed.
     Reset,
-    /// Seeks to the end of the recording, or runs on to the end of the run if that has not been reached yet.
+    /// Seeks to the end of the recording. If already there, runs on to the end of the run.
     ToEnd,
     /// Runs until a condition is met.
     Until(Until),

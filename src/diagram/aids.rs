@@ -30,8 +30,7 @@ pub struct LaneAids {
     pub ribbons: Vec<Ribbon>,
     /// A deadline to draw as a line across the lanes.
     pub deadline: Option<TrueTime>,
-    /// Whether the node cards are placed at the end of the lanes, where they cover neither the ribbons nor
-    /// the deadline.
+    /// Whether the node cards are placed at the end of the lanes, where they do not cover the aids.
     pub parks_cards: bool,
 }
 
