@@ -1,16 +1,18 @@
-//! A history of Jepsen: what clients called, and what they were answered.
+//! Reads Jepsen histories: client invocations and their responses.
 //!
 //! # What it does
-//! Reads operations as EDN, as JSON or as Jepsen's log prints them. Each process is a lane; an operation begins where it is
-//! called and ends with its answer. One that was answered with `:fail` did not happen. One that was answered with `:info`,
-//! or never, stays open: it may have happened. Registers and key-value stores are known, with `read`, `write`, `cas`,
-//! `append`, `delete` and transactions of them; what other tests call is shown as it is.
+//! Reads operations as EDN, as JSON or from Jepsen's log output. Each process becomes a lane, and an
+//! operation lasts from its invocation to its response. An operation that ends with `:fail` did not take
+//! effect. One that ends with `:info`, or has no response, stays open and may have taken effect. Registers
+//! and key-value stores are supported, with `read`, `write`, `cas`, `append`, `delete` and transactions of
+//! these. Other operations are displayed without interpretation.
 //!
 //! # What to look for
-//! Two operations whose stretches overlap may have taken effect in either order; others in the order in which they stand.
+//! Overlapping operations may have taken effect in either order. Others took effect in the order of the
+//! history.
 //!
 //! # Sources
-//! jepsen-io/history, `README.md`; jepsen-io/jepsen, `independent.clj`, for keys that stand in the value.
+//! jepsen-io/history, `README.md`; jepsen-io/jepsen, `independent.clj`, for keys embedded in the value.
 
 mod caveats;
 mod edn;
@@ -44,22 +46,23 @@ pub(crate) const ENTRY: Format = Format {
     read,
 };
 
-/// What is missing where there are answers alone.
+/// The warning for a history that has responses but no invocations.
 pub const NO_CALLS: &str =
     "the calls are missing, so that nobody can tell which operation had ended before another began";
 
-/// What is missing where a history begins with answers.
+/// The warning for a history that starts with a response, and so lacks its beginning.
 pub const NO_BEGINNING: &str =
     "the history has no beginning, so that nobody can tell what a key held before; --initial states it";
 
-/// What is wrong with a history whose reads find what no register holds.
+/// The diagnostic for a history whose reads return collections, although each write has a single value.
 pub const SEVERAL_READ: &str = "this read found several values, and each write has one: what was read is a set, a list or a queue, and \
                                 only registers and key-value stores can be judged";
 
-/// The most calls and answers in a history; an answer without a call counts for both.
+/// Maximum number of invocations and responses in a history. A response without an invocation counts as both.
 const MAX_ENTRIES: usize = 1_000_000;
 
-/// The most elements, and bytes of text, in all their names, keys and values.
+/// Maximum total number of elements in a history's keys and values. `MAX_VALUE_BYTES` limits their text,
+/// including process and operation names.
 const MAX_ELEMENTS: usize = 5_000_000;
 const MAX_VALUE_BYTES: usize = 1 << 26;
 
@@ -101,14 +104,14 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
         read.remarks.gaps.add(first_line, Some(NO_MESSAGES.to_owned()));
     }
     caveats.into_gaps(&mut read.remarks.gaps);
-    // Only the first unread lines are kept, and the broken entries must be among them.
+    // Only the first unparsed lines are kept, so give malformed entries priority.
     bad.append(&other);
     bad.sort();
     read.remarks.unread = bad;
     Ok(vec![Source::Run(Box::new(read))])
 }
 
-/// The entries of a text, sorted by what they are.
+/// The entries of a history, split into valid steps, malformed entries and other text.
 #[derive(Default)]
 struct Entries {
     steps: Vec<Step>,
@@ -118,7 +121,8 @@ struct Entries {
 }
 
 impl Entries {
-    /// Other text is reported to `caveats`, if there are any: a log is expected to have it.
+    /// Classifies the entries of a history. Unrelated text is reported to `caveats`; pass `None` for a log,
+    /// where such text is expected.
     fn of(all: impl Iterator<Item = (u32, Entry)>, caveats: Option<&mut Caveats>) -> Result<Self, BadLog> {
         let (mut entries, mut size, mut first_text) = (Self::default(), Size::default(), None);
         for (line, entry) in all {
@@ -148,7 +152,7 @@ impl Entries {
     }
 }
 
-/// What counts against the limits.
+/// Running totals of a history's size, which are checked against the limits.
 #[derive(Default)]
 struct Size {
     entries: usize,
@@ -177,7 +181,7 @@ impl Size {
     }
 }
 
-/// A trace with one event for each step, on the lane of its process.
+/// Builds a trace with one event per step, on the lane of the step's process.
 fn events(steps: &[Step]) -> Result<Trace, BadLog> {
     let (mut names, mut lanes) = (Vec::new(), BTreeMap::new());
     for step in steps {

@@ -1,13 +1,14 @@
-//! A table with a head: CSV as spreadsheets save it, apart by commas, semicolons, tabs or bars.
+//! Reads tables with a header row, such as CSV from a spreadsheet, separated by commas, semicolons, tabs or
+//! bars.
 //!
 //! # What it does
-//! Reads each row as an object of JSON, whose fields are the columns. Columns that are named after the hosts, or numbered, and
-//! hold numbers are the parts of a vector clock. Where each column has the events of one host, with their clocks, each cell
-//! is an object.
+//! Converts each row to a JSON object with one field per column. Numeric columns that are named after hosts,
+//! or numbered, form a vector clock. If each column instead holds one host's events with their clocks, each
+//! cell becomes an object.
 //!
 //! # What to look for
-//! Rows that have more or fewer columns than the head are read as far as they go. Cells beyond the head, a column
-//! name that comes twice and a quote that is never closed are reported.
+//! Rows with more or fewer cells than the header are read as far as possible. Extra cells, a duplicate column
+//! name and an unclosed quote are reported.
 //!
 //! # Sources
 //! RFC 4180; GitHub Flavored Markdown for tables with bars.
@@ -26,23 +27,23 @@ use crate::{Format, Source, source};
 pub(crate) const ENTRY: Format =
     Format { id: "table", title: "Table", doc: lightcone_engine::module_doc!("table.rs"), recognise, read };
 
-/// What may stand between two columns.
+/// The supported column separators.
 const BETWEEN: [char; 5] = [',', ';', '\t', BAR, '│'];
 
 const BAR: char = '|';
 
-/// How many rows may stand above the head.
+/// Number of rows at the start of a table that are searched for the header.
 const MAX_ABOVE: usize = 10;
 
-/// How much of the first rows is looked at to find the separator.
+/// Number of bytes sampled to detect the column separator.
 const BYTES_TRIED: usize = 1 << 18;
 
-/// A row and the line where it begins.
+/// A table row: its starting line number and its cells.
 type Row = (u32, Vec<String>);
 
-/// The head names hosts, and what tells causes.
+/// Returns whether the text is a table whose columns give hosts and causal information.
 fn recognise(text: &Text<'_>) -> bool {
-    // Only JSON and the like get here with a longer line.
+    // Only JSON and similar formats can get here with a longer line.
     if text.whole().split('\n').take(MAX_ABOVE).any(|line| line.len() > MAX_LINE_BYTES) {
         return false;
     }
@@ -80,13 +81,13 @@ fn read(text: &Text<'_>, options: &Options) -> Result<Vec<Source>, BadLog> {
         }
         let (mut object, mut clock) = (Map::new(), Map::new());
         for (name, mut value) in head.iter().zip(row) {
-            // Of cells that were merged the first has the text.
+            // Only the first of several merged cells holds the text.
             if head.first() == Some(name) && rows::names_host(name) {
                 above = if value.is_empty() { std::mem::take(&mut above) } else { value };
                 value = above.clone();
             }
             if !has_clock && hosts.contains(name) {
-                // Some programs write whole numbers as `1.0` as soon as a cell is empty.
+                // Some programs write integers as `1.0` if any cell in the column is empty.
                 let value = value.strip_suffix(".0").map_or(value.clone(), str::to_owned);
                 if value.is_empty() {
                     continue;
@@ -117,7 +118,7 @@ fn read(text: &Text<'_>, options: &Options) -> Result<Vec<Source>, BadLog> {
     Ok(sources)
 }
 
-/// A doubt about a column that has a meaning and comes twice.
+/// Returns a line number and warning if a recognised column name occurs twice.
 fn repeated_column(text: &Text<'_>) -> Option<(u32, String)> {
     let (line, head) = rows_from_head(text).next()?;
     let mut seen = BTreeSet::new();
@@ -125,7 +126,8 @@ fn repeated_column(text: &Text<'_>) -> Option<(u32, String)> {
     Some((line, format!("two columns are called {name:?}, and the later one is read; rename one of them")))
 }
 
-/// A doubt about the last row, which begins on `line`, if a quote in it takes in the rest of the file.
+/// Returns a warning if the last row, which starts on `line`, has an unclosed quote that consumes the rest of
+/// the file.
 fn open_quote(text: &Text<'_>, line: u32) -> Option<(u32, String)> {
     let rest = text.part(line, u32::MAX);
     let rest = rest.whole().trim_end();
@@ -136,18 +138,18 @@ fn open_quote(text: &Text<'_>, line: u32) -> Option<(u32, String)> {
     })
 }
 
-/// Whether columns say where something happened, or from whom to whom a message went.
+/// Returns whether the header has a host column, or both sender and receiver columns.
 fn names_host(head: &[String]) -> bool {
     head.iter().any(|name| rows::names_host(name)) || names_ends(head)
 }
 
-/// Whether columns say from whom and to whom a message went.
+/// Returns whether the header has both sender and receiver columns.
 fn names_ends(head: &[String]) -> bool {
     head.iter().any(|name| rows::names_sender(name))
         && head.iter().any(|name| rows::names_peer(name) && !rows::names_sender(name))
 }
 
-/// The columns that are numbered from 0 or 1 on, as `C1;C2` and `V[1];V[2]`.
+/// Returns the first range of columns numbered consecutively from 0 or 1, such as `C1;C2` or `V[1];V[2]`.
 fn numbered(head: &[String]) -> Range<usize> {
     let parts = |name: &String| {
         let name = name.trim_end_matches([']', ')']);
@@ -162,7 +164,8 @@ fn numbered(head: &[String]) -> Range<usize> {
     (0..head.len()).map(run).find(|run| run.len() > 1).unwrap_or(0..0)
 }
 
-/// The events of a table that has a column for each host, whose cells have vector clocks: `| a (1,0) | b (1,1) |`.
+/// Parses a table with one column per host and a vector clock in each cell, such as `| a (1,0) | b (1,1) |`.
+/// Returns each event's line number and JSON object, or nothing for other tables.
 fn by_column(text: &Text<'_>) -> Vec<(u32, String)> {
     let says_more =
         |name: &String| rows::names_host(name) || rows::names_clock(name) || rows::names_causes(name);
@@ -177,7 +180,7 @@ fn by_column(text: &Text<'_>) -> Vec<(u32, String)> {
         is_clock.then(|| (cell[..open].trim().to_owned(), format!("[{inside}]")))
     };
     let (mut events, mut hosts) = (Vec::new(), BTreeSet::new());
-    // `read` refuses a table with more rows.
+    // `read` rejects a table with more rows.
     for (line, row) in rows.take(MAX_EVENTS + MAX_ABOVE) {
         for (host, cell) in head.iter().zip(&row).filter(|(_, cell)| !cell.is_empty()) {
             match clock(cell) {
@@ -185,7 +188,7 @@ fn by_column(text: &Text<'_>) -> Vec<(u32, String)> {
                     hosts.insert(host);
                     events.push((line, json!({ "host": host, "event": event, "clock": clock }).to_string()));
                 }
-                // When it was, or a number.
+                // Ignore a column of times or row numbers.
                 _ if !hosts.contains(host) && cell.parse::<f64>().is_ok() => {}
                 _ => return Vec::new(),
             }
@@ -194,7 +197,7 @@ fn by_column(text: &Text<'_>) -> Vec<(u32, String)> {
     if hosts.len() > 1 { events } else { Vec::new() }
 }
 
-/// The names of the columns; none if it is no table.
+/// Returns the column names, or an empty vector if the text is not a table.
 fn head(text: &Text<'_>) -> Vec<String> {
     let mut rows = rows_from_head(text);
     let head = rows.next().map(|(_, row)| row).unwrap_or_default();
@@ -202,14 +205,14 @@ fn head(text: &Text<'_>) -> Vec<String> {
     if is_table { head } else { Vec::new() }
 }
 
-/// The head and what follows it. A title or a date may stand above.
+/// Iterates over the header and the rows after it, skipping any title or date above the header.
 fn rows_from_head<'a>(text: &'a Text<'_>) -> impl Iterator<Item = Row> + 'a {
     let is_head = |(_, row): Row| row.len() > 1 && (names_host(&row) || rows::name_trip(&row));
     let above = records(text.whole()).take(MAX_ABOVE).position(is_head);
     records(text.whole()).skip(above.unwrap_or_default())
 }
 
-/// What stands in the column of the host.
+/// Returns the distinct values of the host column.
 fn hosts(text: &Text<'_>) -> BTreeSet<String> {
     let mut rows = rows_from_head(text);
     let head = rows.next().map(|(_, row)| row).unwrap_or_default();
@@ -218,10 +221,10 @@ fn hosts(text: &Text<'_>) -> BTreeSet<String> {
     cells.filter(|host| !host.is_empty()).collect()
 }
 
-/// The sign between the columns.
+/// Detects the column separator.
 fn separator(text: &str) -> char {
     let text = &text[..text.floor_char_boundary(BYTES_TRIED)];
-    // What stands between columns is in the head as well; a comma of `1,5` is not.
+    // The separator also occurs in the header, unlike the decimal comma in `1,5`.
     let columns = |sign: &char| {
         let counts = text.lines().take(MAX_ABOVE).map(|line| line.matches(*sign).count());
         (counts.clone().filter(|count| *count > 0).count(), counts.max())
@@ -229,7 +232,7 @@ fn separator(text: &str) -> char {
     BETWEEN.into_iter().rev().max_by_key(columns).unwrap_or(',')
 }
 
-/// The rows that are not empty.
+/// Iterates over the non-empty rows of a table.
 fn records(text: &str) -> impl Iterator<Item = Row> + '_ {
     let between = separator(text);
     let (mut rest, mut line) = (text, 1);
@@ -242,12 +245,12 @@ fn records(text: &str) -> impl Iterator<Item = Row> + '_ {
             (at, row)
         })
     });
-    // `| --- | --- |` under the head of a table in Markdown, and what else is drawn between rows.
+    // Skip Markdown's `| --- | --- |` and other rules drawn between rows.
     let is_drawn = |it: char| "-: +=".contains(it) || ('\u{2500}'..'\u{2580}').contains(&it);
     rows.filter(move |(_, row)| row.iter().any(|value| value.contains(|it| !is_drawn(it))))
 }
 
-/// The values of a row, and where the next one begins.
+/// Parses one row. Returns its cells and the byte offset of the next row.
 fn record(text: &str, between: char) -> (Vec<String>, usize) {
     let (mut row, mut value, mut is_quoted, mut end) = (Vec::new(), String::new(), false, text.len());
     let mut letters = text.char_indices().peekable();
@@ -259,7 +262,7 @@ fn record(text: &str, between: char) -> (Vec<String>, usize) {
                 end = at + 1;
                 break;
             }
-            // One cell more than the limit takes the rest of the row.
+            // Past the column limit, one extra cell takes the rest of the row.
             letter if letter == between && !is_quoted && row.len() < MAX_COLUMNS => {
                 row.push(std::mem::take(&mut value));
             }

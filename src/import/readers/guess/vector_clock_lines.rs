@@ -1,15 +1,17 @@
-//! Lines of which each is an event with its vector clock in it, as any program prints them.
+//! Reads free-form logs in which each event is a line that contains a vector clock.
 //!
 //! # What it does
-//! Finds in each line what is a clock, in whatever way a language prints it. The host is the word under which the clocks fit:
-//! one that the clock counts, one at the same place of each line, one of the line above, or the name of the file. All that is
-//! left of the line is what happened, or the line beside it if nothing is left.
+//! Finds the clock in each line, in the notation of any common language. The host is the candidate that makes
+//! the clocks consistent: a word that is a key of the clock, a word at a fixed position, a word of the
+//! previous line, or the file name. The rest of the line is the event text; if nothing remains, an adjacent
+//! line is used.
 //!
 //! # What to look for
-//! Lines without a clock are listed. If the wrong word was taken for the host, say with an expression which one it is.
+//! Lines without a clock are listed as unparsed. If the wrong word is chosen as the host, specify it with a
+//! regular expression.
 //!
 //! # Sources
-//! What `print(clock)` gives in Python, Go, Java, Erlang, Rust and others.
+//! The output of `print(clock)` in Python, Go, Java, Erlang, Rust and other languages.
 
 mod line;
 mod usual;
@@ -35,28 +37,29 @@ pub(crate) const ENTRY: Format = Format {
     read,
 };
 
-/// How many lines are looked at to see how they are written, and how many of those with clocks.
+/// Maximum number of lines sampled per file to detect the layout. `CLOCKS_TRIED` limits the sampled lines
+/// with clocks.
 const LINES_TRIED: usize = 400;
 const CLOCKS_TRIED: usize = 200;
 
-/// The longest line that is looked at, in bytes.
+/// Maximum length of a line that is examined, in bytes.
 pub(crate) const LINE_LONGEST: usize = 1 << 16;
 
-/// How loggers call how much a line matters.
+/// Common log level names.
 pub(crate) const LEVELS: [&str; 9] =
     ["TRACE", "DEBUG", "INFO", "NOTICE", "WARN", "WARNING", "ERROR", "FATAL", "CRITICAL"];
 
-/// How many brackets of a line may be tried.
+/// Maximum number of opening brackets examined per line.
 pub(crate) const MAX_BRACKETS: usize = 16;
 
-/// A line, and where it stands.
+/// A log line with its location and preceding context.
 #[derive(Clone, Copy, Debug)]
 struct Found<'a> {
     line: u32,
-    /// The file, if there are several.
+    /// The name of the line's file, if there are several files.
     file: Option<&'a str>,
     text: &'a str,
-    /// The last line before it that holds no clock, and its number; 0 if there is none.
+    /// The nearest earlier line without a clock. `above_at` is its line number, or 0 if there is none.
     above: &'a str,
     above_at: u32,
 }
@@ -71,7 +74,7 @@ fn recognise(text: &Text<'_>) -> bool {
             stamped.and_then(|it| way.host(&sighted.found, &it).map(|(at, host)| it.event(at, &host)));
         event.is_some_and(|event| !event.text.is_empty())
     };
-    // Events of two lines have readers of their own.
+    // Two-line events have their own readers.
     sample.sighted.iter().filter(has_text).count() * 2 > sample.sighted.len()
         || Shape::of(Part::whole(text)).is_none()
 }
@@ -81,13 +84,13 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     Ok(log.into_iter().map(|log| Source::Log(Box::new(log))).collect())
 }
 
-/// Reads files that processes of one run wrote, each with how many lines there are before it. `None` if they hold no clocks that
-/// fit.
+/// Parses the files written by the processes of one run. Each file comes with the number of lines before it.
+/// Returns `None` if they contain no consistent vector clocks.
 pub(crate) fn read_files(files: &[(&Text<'_>, u32)]) -> Result<Option<Log>, BadLog> {
     let Some(way) = Sample::of(files).way() else { return Ok(None) };
     let mut log = Log::default();
     let mut lines = lines(files).peekable();
-    // The last line without a clock, if it was of no use yet.
+    // The number of the last line without a clock, unless an event has used it.
     let mut above = None;
     while let Some((found, line)) = lines.next() {
         let line = match &way.usual {
@@ -133,7 +136,8 @@ pub(crate) fn read_files(files: &[(&Text<'_>, u32)]) -> Result<Option<Log>, BadL
     Ok(Some(log))
 }
 
-/// All lines of files as if they stood in one, and what each is if it holds a clock. What `grep` writes before each line is the name of its file.
+/// Iterates over the lines of all files with continuous numbering, and parses those that contain a clock. A
+/// `grep`-style prefix is treated as the line's file name.
 fn lines<'a>(files: &'a [(&Text<'_>, u32)]) -> impl Iterator<Item = (Found<'a>, Option<Line<'a>>)> {
     files.iter().flat_map(|(text, before)| {
         let has_text = |(_, line): &(u32, &str)| !line.trim().is_empty();
@@ -156,16 +160,16 @@ fn lines<'a>(files: &'a [(&Text<'_>, u32)]) -> impl Iterator<Item = (Found<'a>, 
     })
 }
 
-/// The first lines of files, and those with clocks among them.
+/// A sample from the start of each file, used to detect the log's layout.
 #[derive(Default)]
 struct Sample<'a> {
     sighted: Vec<Sighted<'a>>,
     lines: usize,
-    /// Whether there are more.
+    /// Whether the files have more lines than were sampled.
     is_part: bool,
-    /// Whether the last of them holds a clock.
+    /// Whether the last sampled line contains a clock.
     ends_with_clock: bool,
-    /// The lines that hold a matrix.
+    /// The numbers of the sampled lines that contain a matrix.
     matrices: Vec<u32>,
 }
 
@@ -193,39 +197,41 @@ impl<'a> Sample<'a> {
         sample
     }
 
-    /// Whether most lines hold a clock. Those on a line of their own with texts on the next are half of all.
+    /// Returns whether at least about half of the sampled lines contain a clock. Half is enough because clock
+    /// and text lines may alternate.
     fn is_dense(&self) -> bool {
         self.sighted.len() * 2 + 1 >= self.lines
     }
 
-    /// The first line with a matrix, if the lines have matrices where others have vector clocks.
+    /// Returns the number of the first line with a matrix, if the log appears to use matrix clocks instead of
+    /// vector clocks.
     fn first_matrix(&self) -> Option<u32> {
         let first = *self.matrices.first()?;
         let squares = self.sighted.iter().filter(|it| it.line.clocks.iter().all(Clock::is_square)).count();
         (squares * 2 >= self.sighted.len() && self.matrices.len() * 4 >= squares).then_some(first)
     }
 
-    /// How they are written, if they are lines of a log at all.
+    /// Infers the layout of the sampled lines, or returns `None` if they are not a vector clock log.
     fn way(&self) -> Option<Way> {
-        // In a row of clocks nobody knows which event has which.
+        // Several clocks in a row cannot be assigned to events.
         let rows = self.sighted.iter().filter(|sighted| sighted.line.has_more()).count();
         let is_row = || rows * 2 > self.sighted.len();
-        // `[Server 1]` may be anything.
+        // `[Server 1]` need not be a clock.
         let are_names = || self.sighted.iter().flat_map(|it| &it.line.clocks).all(Clock::is_name);
-        // `- host: a` and `  clock: {a: 1}` below are an entry of YAML.
+        // `- host: a` followed by `  clock: {a: 1}` is a YAML entry.
         let is_yaml = |it: &Sighted<'_>| it.found.above.starts_with("- ") && it.found.text.starts_with("  ");
         let is_log = self.sighted.len() > 1 && !are_names() && !is_row() && !self.sighted.iter().all(is_yaml);
         if !is_log || self.first_matrix().is_some() {
             return None;
         }
-        // Any other list or map would count as a clock with errors.
+        // Unrelated lists and maps would otherwise count as faulty clocks.
         let usual = Usual::of(&self.sighted);
         let own = usual.is_some().then(|| {
             let own =
                 |it: &Sighted<'a>| Some(Sighted { found: it.found, line: usual.as_ref()?.own(&it.line)? });
             self.sighted.iter().filter_map(own).collect::<Vec<_>>()
         });
-        // Lists may also grow with those who take part: then all of them fit.
+        // Clocks may also grow as hosts join, in which case lists of all lengths are consistent.
         let all = Way::of(&self.sighted, self.is_part, self.is_dense());
         let mut way = match own.filter(|_| all.as_ref().is_none_or(|way| way.wrong > 0)) {
             Some(own) => match Way::of(&own, self.is_part, self.is_dense()) {
@@ -242,12 +248,13 @@ impl<'a> Sample<'a> {
     }
 }
 
-/// Whether a line holds a clock that names no host.
+/// Returns whether a line contains a list-style vector clock, such as `[1, 0, 2]`.
 pub(crate) fn holds_list(line: &str) -> bool {
     Line::of(line).is_some_and(|line| line.clocks.iter().any(|clock| clock.places > 0))
 }
 
-/// The first line that holds a vector clock where most do not, or names none of its hosts; and which of the two it is.
+/// Explains why a text with apparent vector clocks was rejected. Returns the first relevant line number and
+/// the reason, such as too few clocks or no matching host.
 pub(crate) fn first_refused(text: &Text<'_>) -> Option<(u32, String)> {
     let files = [(text, 0)];
     let sample = Sample::of(&files);
@@ -255,7 +262,7 @@ pub(crate) fn first_refused(text: &Text<'_>) -> Option<(u32, String)> {
         return Some((line, format!("holds {}", clock::MATRIX)));
     }
     let clocks = || sample.sighted.iter().flat_map(|sighted| &sighted.line.clocks);
-    // `[rank 1]` may be anything.
+    // `[rank 1]` need not be a clock.
     let first = sample.sighted.first().filter(|_| clocks().any(|clock| clock.names.len() > 1))?;
     let why = if sample.sighted.iter().any(|it| it.line.has_more()) {
         "holds several clocks, and no more; put each event on a line of its own, as `P1 (1,0) sends`"

@@ -1,4 +1,5 @@
-//! What the reader did not understand or did not use, as remarks that a checker acts on.
+//! Diagnostics for the parts of a history that were not understood or not used. The consistency checker acts
+//! on them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,25 +8,25 @@ use lightcone_formats::Unread;
 use super::edn::Edn;
 use super::step::{Function, Kind, Step};
 
-/// How a remark begins that forbids a verdict.
+/// The prefix of a diagnostic that prevents the consistency checker from giving a verdict.
 pub const NOT_UNDERSTOOD: &str = "the history is not understood: ";
 
-/// How a remark begins that has to accompany a verdict.
+/// The prefix of a warning that must be shown with the consistency checker's verdict.
 pub const NOT_USED: &str = "not used: ";
 
-/// How many unused fields are told apart, and how many values of each are remembered.
+/// Maximum number of unused fields tracked. `MAX_VALUES` limits the values remembered for each.
 const MAX_FIELDS: usize = 32;
 const MAX_VALUES: usize = 1_000;
 
-/// A larger value is taken for no key.
+/// Maximum number of elements in a value that may be a key.
 const MAX_KEY_ELEMENTS: usize = 8;
 const MAX_KEY_BYTES: usize = 200;
 
-/// Other names for `:key` and `:value`.
+/// Field names that probably stand for `:key`. `VALUE_NAMES` lists those for `:value`.
 const KEY_NAMES: [&str; 2] = ["k", "keys"];
 const VALUE_NAMES: [&str; 3] = ["v", "val", "values"];
 
-/// The remarks, each once with the first line that it is about.
+/// A history's distinct diagnostics, each with the first line that it applies to.
 #[derive(Default)]
 pub(super) struct Caveats {
     lines: BTreeMap<String, u32>,
@@ -52,7 +53,7 @@ impl Caveats {
     }
 }
 
-/// The fields of clients' entries that the reader has no use for.
+/// Statistics on the fields of client entries that the reader ignores.
 #[derive(Default)]
 pub(super) struct UnusedFields {
     fields: BTreeMap<String, Field>,
@@ -64,14 +65,16 @@ pub(super) struct UnusedFields {
 #[derive(Default)]
 struct Field {
     line: u32,
-    /// How many calls have it, and how many answers of reads whose value is nil.
+    /// Number of invocations that have this field. `empty_reads` counts the nil read responses that have it.
     calls: usize,
     empty_reads: usize,
-    /// Its values in calls: all, the last, and the first of each process.
+    /// The distinct values of this field in invocations. `last` is the latest value, and `of_process` holds
+    /// each process's first.
     values: BTreeSet<Edn>,
     last: Edn,
     of_process: BTreeMap<String, Edn>,
-    /// Whether a value came back after another one, and whether one process has several. Keys do both.
+    /// Whether a value recurred after a different one. `varies` is whether any process used several values.
+    /// Both are typical of a key.
     returns: bool,
     varies: bool,
 }
@@ -113,12 +116,13 @@ impl UnusedFields {
         }
     }
 
-    /// Names each field, in a refusal if it behaves like the key or the value.
+    /// Reports every unused field. A field that looks like the key or value prevents a verdict; others only
+    /// cause a warning.
     pub(super) fn report(&self, has_keys: bool, caveats: &mut Caveats) {
         let mut others = Vec::new();
         for (name, field) in &self.fields {
             let is_in_all_calls = field.calls == self.calls && self.calls > 0;
-            // Jepsen's `:node` is the server that was asked.
+            // Jepsen's `:node` is the server that received the request.
             let is_like_key = !has_keys && is_in_all_calls && field.returns && field.varies && name != "node";
             let is_like_value = self.reads > 0 && field.empty_reads == self.reads && !is_in_all_calls;
             let role = match name.as_str() {

@@ -1,6 +1,7 @@
-//! Values of EDN and JSON in a normal form, so that `==` is the equality of EDN's specification.
+//! EDN and JSON values, normalised so that `==` implements equality as the EDN specification defines it.
 //!
-//! Lists equal vectors, maps and sets have no order, `1N` is `1`, and `1`, `1.0`, `"1"` and `:1` all differ.
+//! Lists equal vectors, maps and sets are unordered, and `1N` equals `1`. `1`, `1.0`, `"1"` and `:1` are all
+//! different.
 //!
 //! Source: edn-format/edn, `README.md`.
 
@@ -18,14 +19,14 @@ pub(super) enum Edn {
     Nil,
     Int(i64),
     Text(Box<str>),
-    /// Without its colon.
+    /// A keyword, without its leading colon.
     Keyword(Box<str>),
-    /// A boolean or a short float, which JSON spells the same.
+    /// A boolean or a short float, written identically in EDN and JSON.
     Literal(Box<str>),
-    /// A symbol, character, set, tagged element or other number, in its canonical spelling.
+    /// A symbol, character, set, tagged element or other number, as canonical text.
     Other(Box<str>),
     List(Vec<Self>),
-    /// Sorted by key.
+    /// A map, with its entries sorted by key.
     Map(Vec<(Self, Self)>),
 }
 
@@ -34,7 +35,7 @@ impl Edn {
         Self::List(vec![first, second])
     }
 
-    /// The elements of a list, or none.
+    /// Returns the elements of a list, or an empty slice for any other value.
     pub(super) fn items(&self) -> &[Self] {
         if let Self::List(items) = self { items } else { &[] }
     }
@@ -43,7 +44,7 @@ impl Edn {
         *self == Self::Nil
     }
 
-    /// Whether it is a map or a set.
+    /// Returns whether the value is a map or a set.
     pub(super) fn is_unordered(&self) -> bool {
         matches!(self, Self::Map(_)) || matches!(self, Self::Other(text) if text.starts_with("#{"))
     }
@@ -52,7 +53,7 @@ impl Edn {
         matches!(self, Self::List(_)) || self.is_unordered()
     }
 
-    /// For a label or a name: strings without quotes and keywords without colons.
+    /// Formats the value for a label or name, without quotes on strings or colons on keywords.
     pub(super) fn shown(&self) -> String {
         match self {
             Self::Text(text) | Self::Keyword(text) => text.to_string(),
@@ -61,7 +62,7 @@ impl Edn {
         }
     }
 
-    /// The number of its elements at all depths, itself included, and the bytes of their texts.
+    /// Returns the number of nested elements, including the value itself, and the total bytes of their text.
     pub(super) fn size(&self) -> (usize, usize) {
         let add = |(parts, bytes), it: &Self| {
             let more = it.size();
@@ -79,7 +80,7 @@ impl Edn {
     }
 }
 
-/// As EDN. Different values are spelt differently.
+/// Formats the value as EDN. Different values produce different text.
 impl fmt::Display for Edn {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut all = |open, items: &mut dyn Iterator<Item = &Self>, close| {

@@ -1,4 +1,5 @@
-//! From objects to logs: by vector clocks, by names, or by what the texts say of messages, whichever tells anything.
+//! Converts JSON objects to logs. Causality comes from the first source available: vector clocks, ID fields,
+//! or messages described in the event text.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -13,8 +14,8 @@ use crate::text::phrase;
 use crate::text::time_column::Survey;
 use crate::{Source, source};
 
-/// Reads events from objects, each with its line: by their vector clocks if there are any, and else by the names that they
-/// have for causes and messages.
+/// Reads events from (line number, JSON object) pairs. Links them by vector clocks if there are any, and
+/// otherwise by cause and message IDs.
 pub(crate) fn read<'a>(
     objects: impl Iterator<Item = (u32, &'a str)> + Clone,
     fields: &Fields,
@@ -32,7 +33,8 @@ pub(crate) fn read<'a>(
     }
     if !has_events(&by_clock) {
         let alone = read_by(objects.clone(), &mut names, Row::add_by_clock_alone)?;
-        // Without events the first attempt has the better reasons, such as a clock of an unknown shape.
+        // If neither attempt finds events, the first has better diagnostics, such as an unrecognised clock
+        // syntax.
         by_clock = host::by_clocks(alone).filter(|logs| has_events(logs)).unwrap_or(by_clock);
     }
     let first = objects.clone().next().map_or(1, |(line, _)| line);
@@ -52,7 +54,8 @@ fn has_events(logs: &[Log]) -> bool {
     logs.iter().any(|log| !log.events.is_empty())
 }
 
-/// The logs by the fields that name causes and messages, or else by their texts; `None` if neither links any events.
+/// Links events by their cause and message ID fields, or else by their text. Returns `None` if neither links
+/// any events.
 fn by_names<'a>(
     objects: impl Iterator<Item = (u32, &'a str)> + Clone,
     names: &mut Names<'_>,
@@ -61,7 +64,7 @@ fn by_names<'a>(
     if let Some(logs) = linked(read_by(objects.clone(), names, Row::add_by_names)?) {
         return Ok(Some(logs));
     }
-    // Beyond these limits the refusal asks for a field that names the messages.
+    // Above these limits, the error message asks for a message ID field instead.
     let bytes: usize = objects.clone().map(|(_, object)| object.len()).sum();
     if objects.clone().count() > MAX_WORDED_LINES || bytes > MAX_WORDED_BYTES {
         return Ok(None);
@@ -70,10 +73,10 @@ fn by_names<'a>(
     Ok(linked(read_by(told.iter().map(|(line, object)| (*line, &**object)), names, Row::add_by_names)?))
 }
 
-/// A name and what is said under it.
+/// A field's name and value.
 type Field = (String, serde_json::Value);
 
-/// The objects with fields for what their texts say of messages: `sends m1 to P2`.
+/// Adds message fields to each object whose text describes a send or receive, such as `sends m1 to P2`.
 fn told<'a>(
     objects: impl Iterator<Item = (u32, &'a str)> + Clone,
     names: &mut Names<'_>,
@@ -102,7 +105,7 @@ fn told<'a>(
     objects.zip(&letters.all).map(with_fields).collect()
 }
 
-/// An object with the name of its host.
+/// Returns a copy of a JSON object with a `host` field added.
 pub(crate) fn with_host(object: &str, host: &str) -> String {
     let inside = object.trim_start().strip_prefix('{').filter(|rest| !rest.trim_start().starts_with('}'));
     inside.map_or(object.to_owned(), |rest| format!("{{\"host\":{},{rest}", json_text(host)))
@@ -120,7 +123,7 @@ pub(super) fn read_by<'a>(
     let mut executions = Executions::default();
     for (line, object) in objects {
         match Row::read(object, names) {
-            // A line between others that are events.
+            // An empty string stands for a line that is not an event.
             Err(_) if object.is_empty() => executions.last().unread.add(line, None),
             Ok(row) => {
                 let name = row.text(Role::Execution).unwrap_or_default();
@@ -128,7 +131,7 @@ pub(super) fn read_by<'a>(
             }
             Err(_) => {
                 let log = executions.last();
-                // One that was cut off may have been an event.
+                // A truncated object may have been an event.
                 log.lacks_events |= object.trim_start().starts_with('{');
                 log.unread.add(line, Some("this is no JSON object".to_owned()));
             }
@@ -137,7 +140,7 @@ pub(super) fn read_by<'a>(
     Ok(executions.logs)
 }
 
-/// [`read_by`], and what the times show of their spelling.
+/// Like [`read_by`], but also collects evidence about the timestamp format.
 fn read_surveyed<'a>(
     objects: impl Iterator<Item = (u32, &'a str)>,
     names: &mut Names<'_>,
@@ -151,7 +154,7 @@ fn read_surveyed<'a>(
     Ok((logs, survey))
 }
 
-/// Executions that are told apart by a field of each event, in the order in which they begin.
+/// The executions of a log, keyed by each event's execution field and ordered by first appearance.
 #[derive(Debug, Default)]
 struct Executions {
     logs: Vec<Log>,
@@ -160,7 +163,7 @@ struct Executions {
 }
 
 impl Executions {
-    /// The execution of this name.
+    /// Returns the execution with this name, creating it if necessary.
     fn of(&mut self, name: &str) -> Result<&mut Log, BadLog> {
         if self.logs.get(self.last).is_none_or(|log| log.name != name) {
             self.last = *self.places.entry(name.to_owned()).or_insert(self.logs.len());
@@ -172,7 +175,7 @@ impl Executions {
         Ok(&mut self.logs[self.last])
     }
 
-    /// The one that was asked for last.
+    /// Returns the most recently used execution, creating an unnamed one if there is none.
     fn last(&mut self) -> &mut Log {
         if self.logs.is_empty() {
             self.places.insert(String::new(), 0);

@@ -1,6 +1,6 @@
-//! A line that holds a vector clock: the clock, the words beside it, and the event that they tell.
+//! Parses a line that contains a vector clock into the clock, the surrounding words and the event text.
 //!
-//! Must not know what other lines say.
+//! Must not depend on the other lines of the log.
 
 use std::ops::Range;
 
@@ -11,10 +11,10 @@ use crate::text::clock::{self, Square};
 use crate::text::members::offset;
 use crate::text::{phrase, times};
 
-/// How many letters a reading without `:` has at least: a small number counts something else.
+/// Minimum length of a timestamp without a `:`. Shorter numbers are assumed to mean something else.
 const MIN_TIME: usize = 10;
 
-/// What stands in front of a host, a clock, a reading or a text and says that it is one.
+/// Labels that introduce a host, clock, timestamp or message, and are removed from the event text.
 const NAMES: [&str; 21] = [
     "proc",
     "node",
@@ -39,47 +39,47 @@ const NAMES: [&str; 21] = [
     "rank",
 ];
 
-/// Among how many words one is looked for of which the clock counts a part.
+/// Number of leading words searched for a host name embedded in a longer word.
 const MAX_WORDS: usize = 16;
 
-/// How many words a logger writes at most before it says how much a line matters.
+/// Number of leading words searched for the log level.
 const MAX_LOGGER: usize = 6;
 
-/// A vector clock in a line.
+/// A vector clock found in a log line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Clock<'a> {
     text: &'a str,
-    /// Where it stands, with its type and the like.
+    /// The clock's byte range in the line, including any type name.
     at: Range<usize>,
-    /// How many places it has, if it is a list.
+    /// Number of positions in a list-style clock, or 0 for a map.
     pub(super) places: usize,
-    /// The names that it counts, and how many of each.
+    /// The host names in the clock, in the same order as `counts`.
     pub(super) names: Vec<String>,
     pub(super) counts: Vec<u32>,
-    /// Whether nothing stands around it: `a:1 b:2`.
+    /// Whether the clock is a map without brackets, such as `a:1 b:2`.
     pub(super) is_bare: bool,
 }
 
-/// A line with the clocks in it.
+/// A log line and the vector clocks found in it.
 #[derive(Clone, Debug)]
 pub(super) struct Line<'a> {
-    /// Without the time at its beginning.
+    /// The text of the line, without its leading timestamp.
     text: &'a str,
     stated: Option<i64>,
     pub(super) clocks: Vec<Clock<'a>>,
 }
 
-/// A line with one of its clocks.
+/// A log line with one of its vector clocks selected as the event's clock.
 #[derive(Clone, Debug)]
 pub(super) struct Stamped<'a> {
     line: &'a str,
     stated: Option<i64>,
     pub(super) clock: Clock<'a>,
-    /// The words outside of its clocks, without the signs around them.
+    /// The words outside the line's clocks, without surrounding punctuation.
     pub(super) words: Vec<&'a str>,
 }
 
-/// An event as it stands in a line.
+/// The clock, text and timestamp of an event parsed from one line.
 pub(super) struct Event<'a> {
     pub(super) clock: &'a str,
     pub(super) text: String,
@@ -87,21 +87,23 @@ pub(super) struct Event<'a> {
 }
 
 impl<'a> Line<'a> {
-    /// A line that holds a clock.
+    /// Parses a line, or returns `None` if it contains no vector clock.
     pub(super) fn of(line: &'a str) -> Option<Self> {
         if line.len() > LINE_LONGEST || is_code(line) && !is_equation(line) {
             return None;
         }
         let (stated, text) = times::leading(line).map_or((None, line), |(time, rest)| (Some(time), rest));
         let mut clocks = Clock::all(text);
-        // `[Server 1]` and `[node.py:42]` may be anything beside a clock that is none of them.
+        // Discard ambiguous candidates such as `[Server 1]` and `[node.py:42]` if there is a more likely
+        // clock.
         if clocks.iter().any(|clock| !clock.is_name()) {
             clocks.retain(|clock| !clock.is_name());
         }
         (!clocks.is_empty()).then_some(Self { text, stated, clocks })
     }
 
-    /// The same with its first or last clock, of lists or of maps, as the only one.
+    /// Selects the line's first or last clock of the given style (list or map). Returns `None` if there is
+    /// none, or it is all zeros.
     pub(super) fn stamped(&self, is_list: bool, is_last: bool) -> Option<Stamped<'a>> {
         let is_alike = |clock: &&Clock<'a>| (clock.places > 0) == is_list;
         let mut alike = self.clocks.iter().filter(is_alike);
@@ -113,7 +115,7 @@ impl<'a> Line<'a> {
         Some(Stamped { line: self.text, stated: self.stated, clock, words: words(self.text, &all) })
     }
 
-    /// Whether other clocks follow, and nothing else does.
+    /// Returns whether the line is a row of adjacent list-style clocks with at most one other word.
     pub(super) fn has_more(&self) -> bool {
         let [first, next, ..] = self.clocks.as_slice() else { return false };
         let is_beside = || self.text[first.at.end..next.at.start].trim_matches([' ', ',', ';']).is_empty();
@@ -126,7 +128,7 @@ impl<'a> Line<'a> {
 }
 
 impl<'a> Clock<'a> {
-    /// Finds the clocks in a line without its time.
+    /// Finds all vector clocks in a line whose leading timestamp has been removed.
     fn all(line: &'a str) -> Vec<Self> {
         let opens = line.char_indices().filter(|(_, it)| "{[(<⟨".contains(*it)).take(MAX_BRACKETS);
         let (mut all, mut end, mut around) = (Vec::new(), 0, None::<Range<usize>>);
@@ -154,11 +156,12 @@ impl<'a> Clock<'a> {
                 continue;
             }
             end = open + close;
-            // The rows of a matrix are no clocks of this event.
+            // The rows of a matrix are not this event's clocks.
             if !name.is_empty() && !is_type(name) || square(&line[open..]) == Some(Square::Matrix) {
                 continue;
             }
-            // `map[a:1]`: the type belongs to the clock. `[a, 1], [b, 0]`: so do all pairs that follow.
+            // The clock includes its type, as in `map[a:1]`, and all consecutive pairs, as in
+            // `[a, 1], [b, 0]`.
             let all_pairs = pairs(&line[open..]).map(|length| open + length).filter(|&all| all > end);
             let whole = around.clone().filter(|around| around.contains(&open));
             let of = |end: usize| Self::of(whole.clone().unwrap_or(from..end), &line[open..end]);
@@ -167,9 +170,10 @@ impl<'a> Clock<'a> {
                 .filter(|it| it.places == 0)
                 .inspect(|_| end = all_pairs.unwrap_or(end));
             match beside(&line[open..open + close]) {
-                // `('P0', 'send', [1, 0])`: what stands beside the clock is none of it; nor is it in a record that a sentence ends with.
+                // Look for the clock inside a tuple such as `('P0', 'send', [1, 0])`, or inside a record that
+                // ends a sentence.
                 Some(beside) if !beside.contains([':', '=']) || is_sentence(before, beside) => end = open + 1,
-                // A record has readers of its own.
+                // Other records have their own readers.
                 Some(_) => {}
                 None => {
                     let found = found.or_else(|| of(end));
@@ -186,25 +190,25 @@ impl<'a> Clock<'a> {
         all
     }
 
-    /// One without anything around it.
+    /// Finds a vector clock written without brackets, such as `VC=1,0` or `a:1 b:2`.
     fn bare(line: &'a str) -> Option<Self> {
         if let Some(at) = bare_list(line) {
             return Self::of(at.clone(), &line[at]);
         }
         let at = bare(line)?;
         let bare = Self { is_bare: true, ..Self::of(at.clone(), &line[at.clone()])? };
-        // Many things are counted so; a clock counts whoever writes it.
+        // Many other counters look like this, so require an entry for a host named on the line.
         words(line, &[&at]).iter().any(|word| bare.names.iter().any(|name| name == word)).then_some(bare)
     }
 
-    /// What stands there, if it is a clock.
+    /// Parses `text`, located at the byte range `at`, as a vector clock.
     fn of(at: Range<usize>, text: &'a str) -> Option<Self> {
         let (mut hosts, mut entries) = (Hosts::default(), Vec::new());
         clock::read(text, &mut hosts, &mut entries)
             .ok()
             .filter(|()| !entries.is_empty() || hosts.len() > 1)?;
         let places = hosts.all_numbered().len();
-        // `[clock=2]` is a number that is called so.
+        // `[clock=2]` is a labelled number, not a vector clock.
         let is_number = places == 0 && hosts.len() == 1 && rows::names_count(hosts.name(0));
         if is_number || is_time_of_day(text) {
             return None;
@@ -215,12 +219,13 @@ impl<'a> Clock<'a> {
         (places != 1).then_some(Self { text, at, places, names, counts, is_bare: false })
     }
 
-    /// Whether its pairs of host and count could be the rows of a matrix.
+    /// Returns whether the clock's (host, count) pairs could also be read as the rows of a square matrix.
     pub(super) fn is_square(&self) -> bool {
         square(self.text).is_some()
     }
 
-    /// Whether it is a name with a number in brackets: `[Server 1]`, `[10.0.0.1:80]`.
+    /// Returns whether this apparent clock may just be a bracketed name with a number, such as `[Server 1]`
+    /// or `[10.0.0.1:80]`.
     pub(super) fn is_name(&self) -> bool {
         let is_address = self.names.iter().any(|name| name.contains('.'));
         let is_bare = self
@@ -233,7 +238,8 @@ impl<'a> Clock<'a> {
 }
 
 impl<'a> Stamped<'a> {
-    /// The word that the clock counts, or of which it counts a part: `pod/a-7f/app`. And whether it is the whole word.
+    /// Finds a word that equals a host name in the clock, or else contains one, as in `pod/a-7f/app`. Returns
+    /// the word's index, the host name, and whether the match is exact.
     pub(super) fn named(&self) -> Option<(usize, &str, bool)> {
         let names = &self.clock.names;
         let same = |word: &str| names.iter().find(|name| *name == word);
@@ -247,16 +253,17 @@ impl<'a> Stamped<'a> {
         found.or_else(|| words().take(MAX_WORDS).find_map(|(at, word)| Some((at, &**part(word)?, false))))
     }
 
-    /// How many words stand before the clock.
+    /// Returns the number of words before the clock.
     pub(super) fn words_before(&self) -> usize {
         self.words.iter().take_while(|word| offset(self.line, word) < self.clock.at.start).count()
     }
 
-    /// What the line tells beside the host, which is the word at this place or any that is called so.
+    /// Extracts the event from the line, leaving the host out of its text. The host is the word at index
+    /// `place` if given, and otherwise any word equal to `host`.
     pub(super) fn event(&self, place: Option<usize>, host: &str) -> Event<'a> {
         let is_host = |at: usize| place.map_or(self.words[at] == host, |place| at == place);
         let mut words: Vec<&str> = Vec::new();
-        // From the end, since `vector clock` are two words that say what follows.
+        // Iterate backwards, since a label such as `vector clock` can have two words.
         let mut edge = self.clock.at.start;
         for (at, &word) in self.words.iter().enumerate().rev() {
             let from = offset(self.line, word);
@@ -266,7 +273,7 @@ impl<'a> Stamped<'a> {
             let says_what = is_beside
                 || behind.starts_with(['=', ':', '{'])
                 || at + 1 < self.words.len() && is_host(at + 1);
-            // `[INFO] [main] [alice]`: what a logger says of itself.
+            // Skip logger metadata before the host, as in `[INFO] [main] [alice]`.
             let is_logged = place.is_some_and(|place| at < place)
                 && self.line[..from].ends_with('[')
                 && behind.starts_with(']')
@@ -295,20 +302,22 @@ impl<'a> Stamped<'a> {
     }
 }
 
-/// Whether the host stands before a record and not in it: `P0 sends {"text": "hi", "clock": [1, 0]}`.
+/// Returns whether the host is named before a record rather than inside it, as in
+/// `P0 sends {"text": "hi", "clock": [1, 0]}`.
 fn is_sentence(before: &str, beside: &str) -> bool {
     words_of(before).filter(|word| word.contains(char::is_alphabetic)).nth(1).is_some()
         && !words_of(beside).any(rows::names_host)
 }
 
-/// `[10:00]`, which looks like a count.
+/// Returns whether the text is a bracketed time such as `[10:00]`, which resembles a clock entry.
 fn is_time_of_day(text: &str) -> bool {
     let inside = text.strip_prefix(['[', '(']).and_then(|it| it.strip_suffix([']', ')']));
     let is_part = |part: &str| part.len() == 2 && part.bytes().all(|it| it.is_ascii_digit());
     inside.is_some_and(|time| time.contains(':') && time.split(':').all(is_part))
 }
 
-/// What stands in brackets before others within, if that is more than the name or the type of these: `('P0', 'send', [1, 0])`.
+/// Returns the text between an opening bracket and the first nested bracket, unless it is only a name or
+/// type. An example is `'P0', 'send', ` in `('P0', 'send', [1, 0])`.
 fn beside(text: &str) -> Option<&str> {
     let (inner, _) = text.char_indices().skip(1).find(|(_, it)| "{[(<⟨".contains(*it))?;
     let before = &text[text.chars().next()?.len_utf8()..inner];
@@ -317,23 +326,24 @@ fn beside(text: &str) -> Option<&str> {
     (is_other && !before.contains("=>")).then_some(before)
 }
 
-/// How a list of lists begins.
+/// The opening brackets of a list of lists.
 const NESTED: [&str; 4] = ["[[", "[ [", "((", "{{"];
 
-/// Whether a text begins with a square of numbers.
+/// Classifies the square array of numbers at the start of `text`, if there is one.
 fn square(text: &str) -> Option<Square> {
     let is_nested = NESTED.iter().any(|signs| text.starts_with(signs));
     clock::square_of(&text[..is_nested.then(|| closing(text))??])
 }
 
-/// Whether a line holds a matrix of numbers. One of two by two has to be called so, unless its shape tells.
+/// Returns whether a line contains a matrix of numbers. An ambiguous 2×2 array counts only if the line
+/// contains the word "matrix".
 pub(super) fn has_matrix(line: &str) -> bool {
     let open = NESTED.into_iter().find_map(|signs| line.find(signs)).filter(|_| line.len() <= LINE_LONGEST);
     open.and_then(|open| square(&line[open..]))
         .is_some_and(|square| square == Square::Matrix || line.to_lowercase().contains("matrix"))
 }
 
-/// Whether a line without a clock holds what was one: `[1, x]`.
+/// Returns whether a line appears to contain a malformed clock, such as `[1, x]`.
 pub(super) fn has_broken_list(line: &str) -> bool {
     let has_number = |list: &str| {
         let mut parts =
@@ -343,7 +353,7 @@ pub(super) fn has_broken_list(line: &str) -> bool {
     line.rfind(['[', '{', '(']).is_some_and(|open| has_number(&line[open..]))
 }
 
-/// `V(a) = (1, 0, 0)`, as exams print it.
+/// Returns whether a line gives a clock in exam notation, such as `V(a) = (1, 0, 0)`.
 fn is_equation(line: &str) -> bool {
     let Some((name, value)) = line.split_once('=') else { return false };
     let name = name.trim().trim_start_matches("- ");
@@ -354,7 +364,7 @@ fn is_equation(line: &str) -> bool {
         && value.trim_start().starts_with(['(', '[', '<', '⟨'])
 }
 
-/// The words that the program wrote itself, without those of its logger: `[main] INFO com.x.Node - `.
+/// Strips a logger's prefix, such as `[main] INFO com.x.Node - `, from the words of a line.
 fn without_logger<'a, 'b>(words: &'b [&'a str]) -> &'b [&'a str] {
     let is_level =
         |word: &&str| LEVELS.contains(word) || LEVELS.iter().any(|level| level.to_lowercase() == **word);
@@ -367,9 +377,9 @@ fn without_logger<'a, 'b>(words: &'b [&'a str]) -> &'b [&'a str] {
     if own.is_empty() { words } else { own }
 }
 
-/// Without signs that stand alone at either end.
+/// Strips words that consist only of punctuation from both ends.
 fn without_dashes<'a, 'b>(words: &'b [&'a str]) -> &'b [&'a str] {
-    // A picture at the end is one as well.
+    // An emoji also counts as a word.
     let is_letter = |it: char| it.is_alphanumeric() || !it.is_ascii() && !"–—⋮│→←".contains(it);
     let is_word = |word: &&str| word.contains(is_letter);
     let from = words.iter().position(is_word).unwrap_or(words.len());
@@ -377,7 +387,7 @@ fn without_dashes<'a, 'b>(words: &'b [&'a str]) -> &'b [&'a str] {
     &words[from..to]
 }
 
-/// Words of a line with what stands between those that follow one another in it.
+/// Joins words taken from `line`, keeping the original punctuation between adjacent ones.
 fn joined(line: &str, words: &[&str]) -> String {
     let mut text = String::new();
     let mut end = None;
@@ -397,7 +407,7 @@ fn joined(line: &str, words: &[&str]) -> String {
     text
 }
 
-/// Whether it is a line of a program: those assign, return and end with `;`.
+/// Returns whether a line looks like source code, judging by keywords, operators and endings such as `;`.
 pub(crate) fn is_code(line: &str) -> bool {
     const KEYWORDS: [&str; 24] = [
         "let", "const", "var", "return", "def", "fn", "func", "for", "if", "match", "import", "static",
@@ -415,7 +425,7 @@ fn is_type(word: &str) -> bool {
     word == "vc" || ["map", "dict", "array", "clock", "counter"].iter().any(|end| word.ends_with(end))
 }
 
-/// Where the bracket is closed with which a text begins, in bytes.
+/// Returns the byte offset just after the bracket that closes the opening bracket at the start of `text`.
 pub(crate) fn closing(text: &str) -> Option<usize> {
     let (mut depth, mut quote, mut before) = (0_u32, None, ' ');
     for (at, letter) in text.char_indices() {
@@ -437,7 +447,8 @@ pub(crate) fn closing(text: &str) -> Option<usize> {
     None
 }
 
-/// How long the groups in brackets are that follow one another from the start of a text: `[a, 1], [b, 0]`.
+/// Returns the byte length of the consecutive bracketed groups at the start of `text`, such as
+/// `[a, 1], [b, 0]`.
 fn pairs(text: &str) -> Option<usize> {
     let (open, mut end) = (text.chars().next()?, closing(text)?);
     while let Some(next) = text[end..].strip_prefix(", ").filter(|next| next.starts_with(open)) {
@@ -446,7 +457,7 @@ fn pairs(text: &str) -> Option<usize> {
     Some(end)
 }
 
-/// Where names with their counts follow one another without a bracket: `a:1 b:2`.
+/// Returns the byte range of consecutive name and count pairs without brackets, such as `a:1 b:2`.
 fn bare(line: &str) -> Option<Range<usize>> {
     let is_count = |word: &str| {
         let Some((name, count)) = word.trim_end_matches(',').rsplit_once([':', '=']) else { return false };
@@ -458,7 +469,7 @@ fn bare(line: &str) -> Option<Range<usize>> {
     let words: Vec<&str> = line.split([' ', '\t', ';']).filter(|word| !word.is_empty()).collect();
     let run = words.chunk_by(|one, next| is_count(one) && is_count(next)).find(|run| run.len() > 1)?;
     let (first, last) = (run.first()?, run.last()?.trim_end_matches(','));
-    // Within brackets they are a part of something else.
+    // Pairs inside brackets are part of some other value.
     let count = |signs: [char; 3]| line[..offset(line, first)].matches(signs).count();
     if count(['{', '[', '(']) > count(['}', ']', ')']) {
         return None;
@@ -466,7 +477,8 @@ fn bare(line: &str) -> Option<Range<usize>> {
     Some(offset(line, first)..offset(line, last) + last.len())
 }
 
-/// Where a list stands without a bracket: `VC=1,0`, and at the end of a line `VC: 1 0`.
+/// Returns the byte range of a list-style clock without brackets: `VC=1,0`, or `VC: 1 0` at the end of a
+/// line.
 fn bare_list(line: &str) -> Option<Range<usize>> {
     line.match_indices(['=', ':']).find_map(|(sign, _)| {
         let name = line[..sign].rsplit(|it: char| !it.is_alphanumeric()).next().unwrap_or_default();
@@ -480,7 +492,7 @@ fn bare_list(line: &str) -> Option<Range<usize>> {
     })
 }
 
-/// The words of a line outside of its clocks, without the signs around them.
+/// Returns the words of a line outside its clocks, without surrounding punctuation.
 fn words<'a>(line: &'a str, clocks: &[&Range<usize>]) -> Vec<&'a str> {
     let (mut parts, mut end) = (Vec::new(), 0);
     for clock in clocks {
@@ -492,7 +504,7 @@ fn words<'a>(line: &'a str, clocks: &[&Range<usize>]) -> Vec<&'a str> {
     words.filter(|word| !word.is_empty()).collect()
 }
 
-/// The words of a text. `INFO:ann:sent` are three.
+/// Splits text into words. `INFO:ann:sent` counts as three.
 pub(super) fn words_of(text: &str) -> impl Iterator<Item = &str> {
     let split = text.split(|it: char| it.is_whitespace() || "=;|{".contains(it)).flat_map(|word| {
         let is_name = |part: &str| part.starts_with(char::is_alphabetic);

@@ -1,25 +1,28 @@
-//! Which lists and maps of a log are its clocks: programs print others as well, such as `neighbours [1, 2]` and `store {"x": 1}`.
+//! Distinguishes vector clocks from other printed lists and maps, such as `neighbours [1, 2]` and
+//! `store {"x": 1}`.
 //!
 //! # The idea
-//! Clocks have one place for each host, or count whoever writes the line. Where nearly all do, the others are none. Must not know
-//! which word names the host.
+//! List-style clocks have one position per host, and map-style clocks have an entry for the host that logs
+//! them. If at least two thirds of the candidates follow this pattern, the rest are not clocks. Must not
+//! depend on which word names the host.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::line::Line;
 use super::way::Sighted;
 
-/// What the clocks of a log have in common, where others do not have it.
+/// The shape that distinguishes a log's vector clocks from its other lists and maps.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Usual {
-    /// How many places lists have.
+    /// The length of list-style clocks, or `None` to accept any length.
     places: Option<usize>,
-    /// Whom maps count; nobody if they need not.
+    /// A map-style clock must have an entry for one of these hosts. If empty, any map is accepted.
     hosts: BTreeSet<String>,
 }
 
 impl Usual {
-    /// What tells the clocks from the others; `None` if there are no others, or too many.
+    /// Infers the common shape of the sampled clocks. Returns `None` if there are no outliers to filter, or
+    /// too many.
     pub(super) fn of(sample: &[Sighted<'_>]) -> Option<Self> {
         let clocks = || sample.iter().flat_map(|sighted| &sighted.line.clocks);
         let is_most = |some: usize, all: usize| some < all && some * 3 >= all * 2;
@@ -43,7 +46,7 @@ impl Usual {
         (places.is_some() || !hosts.is_empty()).then_some(Self { places, hosts })
     }
 
-    /// The line with its clocks alone; `None` if it has none.
+    /// Returns the line with only the clocks that have this shape, or `None` if none remain.
     pub(super) fn own<'a>(&self, line: &Line<'a>) -> Option<Line<'a>> {
         let mut line = line.clone();
         line.clocks.retain(|clock| match clock.places {

@@ -1,9 +1,10 @@
-//! Which of the clocks in a line is that of its event, and which word names the host.
+//! Infers which clock in a line belongs to the event, and which word names the host.
 //!
 //! # The idea
-//! Whatever may name the host is tried: the word that the clock counts, each word from the start of the line and from the
-//! clock back, the file, the words of the line above. That one is taken under which the clocks fit best; of several the
-//! simplest. A level, a verb or a place in a program is taken only where it fits much better. If nothing fits, it is no log.
+//! Every candidate for the host is tried: the word that is a key of the clock, the first words of the line,
+//! the words before the clock, the file name, and the words of the previous line. The candidate that makes
+//! the clocks most consistent wins, and ties go to the simplest. A log level, verb or source location wins
+//! only if it fits much better. If nothing fits, the text is not a log.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -17,59 +18,59 @@ use crate::readers::guess::rows;
 use crate::text::members::offset;
 use crate::text::phrase;
 
-/// How many words from the start are tried, from the clock back, and of the line above.
+/// Number of words tried as the host: at the start of the line, before the clock, and on the previous line.
 const WORDS_TRIED: [usize; 3] = [8, 3, 4];
 
-/// How many clocks between other lines are no accident.
+/// Minimum number of consistent clocks required when most lines have none.
 const MIN_EVENTS: usize = 3;
 
-/// How a host is called of whom nothing is known.
+/// The placeholder name of an unknown host.
 const NOBODY: &str = "?";
 
-/// What names the host.
+/// The source of the host name for a log line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Name {
-    /// The word that the clock counts, and the word at this place where there is none.
+    /// The word that is a key of the vector clock, or else the word at this index.
     Counted(usize),
-    /// The word at this place.
+    /// The word at this index in the line.
     Word(usize),
-    /// The word so far before the clock.
+    /// The word at this index, counting backwards from the clock.
     Back(usize),
     File,
-    /// The word at this place of the line above that holds no clock.
+    /// The word at this index in the nearest earlier line without a clock.
     Above(usize),
-    /// Nothing does, but the clocks tell whose events are.
+    /// The host is not named, and is inferred from the vector clocks.
     Clock,
 }
 
-/// How the lines of a log are written.
+/// The inferred layout of a log's lines: where to find each event's clock and host.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Way {
     is_list: bool,
     is_last: bool,
     pub(super) name: Name,
-    /// How many of its events have errors.
+    /// Number of sampled events that have clock errors under this layout.
     pub(super) wrong: usize,
-    /// Whether each clock has a line of its own above it that says what happened.
+    /// Whether each clock line is preceded by its own line of event text.
     pub(super) has_line_above: bool,
-    /// Whether the clock of a message has a line of its own before that of its receipt.
+    /// Whether a receive takes two lines: first the message's clock, then the receiver's updated clock.
     pub(super) tells_twice: bool,
-    /// The hosts, where there is one for each place of a list: what else stands there is none.
+    /// The accepted host names, one per position of the list-style clocks. `None` accepts any name.
     hosts: Option<BTreeSet<String>>,
-    /// What its clocks have in common, where other lists and maps stand between them.
+    /// The shape that identifies real clocks, if the log also contains other lists or maps.
     pub(super) usual: Option<Usual>,
-    /// What the places of lists are called where the clocks tell whose events are.
+    /// The host name for each position of a list-style clock, when hosts are inferred from the clocks.
     names: BTreeMap<u16, String>,
 }
 
-/// A line with its clock, and what may name the host.
+/// A sampled line that contains a vector clock, with the context that may name its host.
 pub(super) struct Sighted<'a> {
     pub(super) found: Found<'a>,
     pub(super) line: Line<'a>,
 }
 
 impl Sighted<'_> {
-    /// Whether a word of the line names a clock, a send or a receive.
+    /// Returns whether the line mentions a clock, a send or a receive.
     pub(super) fn speaks_of_events(&self) -> bool {
         words_of(self.found.text).any(|word| {
             let word = word.to_lowercase();
@@ -79,7 +80,8 @@ impl Sighted<'_> {
 }
 
 impl Way {
-    /// The way that fits best, if any does. Of a log that goes on, this is a part.
+    /// Returns the layout that best fits the sample, if any fits. `is_part` means that the log continues
+    /// beyond the sample.
     pub(super) fn of(sample: &[Sighted<'_>], is_part: bool, is_dense: bool) -> Option<Self> {
         let mut best: Option<((usize, usize, usize), Self, Fit)> = None;
         let (mut rank, mut tried) = (0, Vec::new());
@@ -122,7 +124,7 @@ impl Way {
             }
         }
         let (_, mut way, mut fit) = best?;
-        // Clocks that fit each other in all are a log, however much stands between them.
+        // Sparse clocks are accepted only if they are fully consistent.
         if !is_dense && (fit.wrong > 0 || fit.backed < fit.events || fit.events < MIN_EVENTS) {
             return None;
         }
@@ -147,12 +149,12 @@ impl Way {
         })
     }
 
-    /// The clock of a line that is read so.
+    /// Selects the event's clock in a line according to this layout.
     pub(super) fn stamped<'a>(&self, line: &Line<'a>) -> Option<Stamped<'a>> {
         line.stamped(self.is_list, self.is_last)
     }
 
-    /// The host of a line, and which of its words that is.
+    /// Returns the index of the line's host word, if the host is one of its words, and the host name.
     pub(super) fn host(&self, found: &Found<'_>, stamped: &Stamped<'_>) -> Option<(Option<usize>, String)> {
         let word = |at: usize| Some((Some(at), (*stamped.words.get(at)?).to_owned()));
         let host = match self.name {
@@ -168,7 +170,8 @@ impl Way {
         host.filter(|(_, name)| self.hosts.as_ref().is_none_or(|hosts| hosts.contains(name)))
     }
 
-    /// The hosts that most lines have, as many as lists have places, if there are so many.
+    /// Returns the most frequent host names, one per position of the list-style clocks. Returns `None` if
+    /// there are too few, or other names occur on over a quarter of the lines.
     fn regulars(&self, all: &[(&Sighted<'_>, Stamped<'_>)]) -> Option<BTreeSet<String>> {
         let places = all.iter().map(|(_, stamped)| stamped.clock.places).max().filter(|_| self.is_list)?;
         let mut hosts: Vec<(usize, String)> = Vec::new();
@@ -185,7 +188,7 @@ impl Way {
         are_all.then(|| hosts.into_iter().take(places).map(|(_, host)| host).collect())
     }
 
-    /// What the line above says, without the host.
+    /// Returns the event text from the line above the clock, without the host.
     pub(super) fn text_above(&self, found: &Found<'_>, host: &str) -> String {
         let words: Vec<&str> = words_of(found.above).collect();
         let at = match self.name {
@@ -197,7 +200,8 @@ impl Way {
         found.above[from..].trim().to_owned()
     }
 
-    /// How well the clocks fit so, and what speaks against it beside them; `None` if it can't be.
+    /// Scores this layout on the sample. Returns the clock consistency and a penalty for implausible hosts
+    /// and skipped lines, or `None` if the layout is impossible.
     fn judge(&self, all: &[(&Sighted<'_>, Stamped<'_>)], is_part: bool) -> Option<(Fit, usize)> {
         let mut log = self.log(all)?;
         fit::drop_repeated(&mut log);
@@ -210,7 +214,7 @@ impl Way {
         }
         let fit = Fit::of(&mut log, is_part);
         let doubt = match self.name {
-            // Clocks alone tell whose events are only if none is missing.
+            // Inferring hosts from the clocks is reliable only if no event is missing.
             Name::Clock => all.len() / 8 + usize::from(fit.gaps > 0),
             _ if is_unlikely => 1 + all.len() / 4,
             _ => 0,
@@ -218,7 +222,8 @@ impl Way {
         Some((fit, without + doubt))
     }
 
-    /// The events as a log; `None` if they have more hosts than their clocks have places.
+    /// Builds a trial log from the sample. Returns `None` if there are more hosts than list-style clock
+    /// positions.
     fn log(&self, all: &[(&Sighted<'_>, Stamped<'_>)]) -> Option<Log> {
         let mut log = Log::default();
         let mut hosts = BTreeSet::new();
@@ -239,7 +244,7 @@ impl Way {
         (!self.is_list || hosts.len() <= places).then_some(log)
     }
 
-    /// Whether what fits best is a log at all, and no table or list of other things.
+    /// Returns whether the sample, read with this layout, is plausibly a log rather than other numeric data.
     fn is_log(&self, all: &[(&Sighted<'_>, Stamped<'_>)], fit: Fit) -> bool {
         let is_named = || {
             let exact = all.iter().filter(|(_, it)| it.named().is_some_and(|(_, _, is_whole)| is_whole));
@@ -248,18 +253,18 @@ impl Way {
         if self.is_list && self.counts_time(all) {
             return false;
         }
-        // Whoever writes counts itself: `{"id": 1}` counts none of two.
+        // Every host has its own clock entry, so `{"id": 1}` cannot be the clock of two hosts.
         let names: BTreeSet<&String> = all.iter().flat_map(|(_, stamped)| &stamped.clock.names).collect();
         let hosts: BTreeSet<String> =
             all.iter().filter_map(|(sighted, it)| Some(self.host(&sighted.found, it)?.1)).collect();
         if !self.is_list && (names.len() < hosts.len() || self.name == Name::Clock && names.len() < 2) {
             return false;
         }
-        // Where half is wrong, and half counts what is not there, these are other numbers.
+        // If half of the events have errors and half have gaps, the numbers are not clocks.
         if fit.wrong.min(fit.gaps) * 2 >= fit.events {
             return false;
         }
-        // What was known before or came in is no more than what is known now.
+        // A previous or received clock on the same line cannot exceed the event's clock.
         let is_beside = |(sighted, stamped): &&(&Sighted<'_>, Stamped<'_>)| {
             let mut others = sighted.line.clocks.iter().filter(|it| it.places == stamped.clock.places);
             others.any(|other| {
@@ -269,7 +274,7 @@ impl Way {
         if all.iter().filter(is_beside).count() * 4 > all.len() {
             return false;
         }
-        // Whoever prints numbers beside names mostly counts other things.
+        // Names with numbers but no brackets usually count something else.
         let is_bare = all.iter().any(|(_, stamped)| stamped.clock.is_bare);
         if !self.is_list && matches!(self.name, Name::Counted(_)) && !is_bare && is_named() {
             return true;
@@ -278,22 +283,22 @@ impl Way {
         if is_bare && fit.wrong > 0 || self.counts_rows(all) && fit.gaps > 0 && !is_told() {
             return false;
         }
-        // A few rows of any numbers fit once one is changed and the rest is put down to gaps.
+        // A few rows of arbitrary numbers can fit after one correction, with the rest attributed to gaps.
         if fit.wrong > 0 && (fit.wrong + fit.gaps) * 2 >= fit.events && !is_told() {
             return false;
         }
-        // `a {order: 1}` is a style sheet: nothing names a host, and no clock knows of another.
+        // `a {order: 1}` is a style sheet: no host is named, and no clock has a second entry.
         let is_single = || all.iter().all(|(_, stamped)| stamped.clock.names.len() == 1);
         if self.name == Name::Clock && !self.is_list && is_single() && !is_told() {
             return false;
         }
-        // One word beside numbers that rise may be anything.
+        // A single word next to increasing numbers could be anything.
         let is_name = |host: &String| host.contains(|it: char| it.is_ascii_digit());
         let is_word = hosts.len() == 1 && matches!(self.name, Name::Word(_) | Name::Back(_));
         if is_word && !is_told() && (fit.wrong > 0 || !hosts.iter().all(is_name)) {
             return false;
         }
-        // The rows of a table may all rise in several places.
+        // In an ordinary table, several columns may increase on every row.
         let rises = |place: usize| {
             let count = |stamped: &Stamped<'_>| stamped.clock.counts.get(place).copied().unwrap_or_default();
             all.windows(2).all(|pair| count(&pair[0].1) < count(&pair[1].1))
@@ -303,7 +308,8 @@ impl Way {
         fit.wrong * 2 <= fit.events && (is_told() || backed * 2 > fit.events && !is_table())
     }
 
-    /// Whether lists are Lamport's time with the number of whoever writes behind it: `(3, 1)`. The second never rises.
+    /// Returns whether the lists are (Lamport time, process ID) pairs such as `(3, 1)`, in which each host's
+    /// second element is constant.
     fn counts_time(&self, all: &[(&Sighted<'_>, Stamped<'_>)]) -> bool {
         let mut own: BTreeMap<String, Vec<(u32, u32)>> = BTreeMap::new();
         for (sighted, stamped) in all {
@@ -323,7 +329,7 @@ impl Way {
             && own.values().filter(|times| times.len() > 1).count() > 1
     }
 
-    /// Whether the host is a number behind a word that is none for a host: `row 1`, `epoch 2`.
+    /// Returns whether the supposed host is a number with an unrelated label, such as `row 1` or `epoch 2`.
     fn counts_rows(&self, all: &[(&Sighted<'_>, Stamped<'_>)]) -> bool {
         let Name::Word(at) = self.name else { return false };
         let is_row = |(_, stamped): &(&Sighted<'_>, Stamped<'_>)| {
@@ -336,12 +342,13 @@ impl Way {
         all.iter().all(is_row)
     }
 
-    /// Gives each event to the host that the clocks say.
+    /// Assigns each event to the host inferred from the vector clocks.
     pub(super) fn name_owners(&self, log: &mut Log) -> Option<()> {
         fit::name_owners(log, &self.names)
     }
 
-    /// What the events of each place have in common that others have not, if the clocks tell whose they are.
+    /// Names each clock position after a word that occurs in all of its events and least often in others.
+    /// Applies only when hosts are inferred from list-style clocks.
     fn name_places(&mut self, all: &[(&Sighted<'_>, Stamped<'_>)]) -> Option<()> {
         let log = self.log(all).filter(|_| self.is_list && self.name == Name::Clock)?;
         let owners = fit::owners(&log)?;
@@ -363,7 +370,7 @@ impl Way {
     }
 }
 
-/// What may name the host, the simplest first.
+/// Returns the candidate sources of the host name, simplest first.
 fn names(all: &[(&Sighted<'_>, Stamped<'_>)], is_list: bool) -> Vec<Name> {
     let mut names = Vec::new();
     if !is_list {
@@ -383,7 +390,7 @@ fn names(all: &[(&Sighted<'_>, Stamped<'_>)], is_list: bool) -> Vec<Name> {
     names.extend((0..first).map(Name::Word));
     names.extend((0..back).map(Name::Back));
     let file = all.iter().any(|(sighted, _)| sighted.found.file.is_some()).then_some(Name::File);
-    // What maps count has a name already.
+    // Map-style clocks already name their hosts, so prefer those names to file names.
     names.extend(if is_list { file } else { Some(Name::Clock) });
     names.extend(if is_list { None } else { file });
     names.extend((0..above).map(Name::Above));
@@ -391,7 +398,8 @@ fn names(all: &[(&Sighted<'_>, Stamped<'_>)], is_list: bool) -> Vec<Name> {
     names
 }
 
-/// Whether a word may name a host: no level, no verb, no place in a program, and nothing that says what follows.
+/// Returns whether a word is a plausible host name, rather than a log level, verb, source location or field
+/// label.
 fn may_be_host(word: &str) -> bool {
     let is_level = LEVELS.iter().any(|level| level.eq_ignore_ascii_case(word));
     let is_place = word.rsplit_once(':').is_some_and(|(file, line)| {

@@ -1,38 +1,39 @@
-//! Parses one value of EDN, or of JSON and the objects that Python and JavaScript print, in linear time.
+//! A linear-time parser for one value in EDN, JSON, or the object notation that Python and JavaScript print.
 //!
-//! Beyond the specification it takes what Clojure prints into histories: ratios, `##Inf`, `#'var`, `#"regex"`, `#:ns{…}` and
-//! `#<object>`.
+//! It also accepts the extensions that Clojure prints in histories: ratios, `##Inf`, `#'var`, `#"regex"`,
+//! `#:ns{…}` and `#<object>`.
 
 use super::Edn;
 use crate::text::times;
 
-/// How deep values may nest.
+/// Maximum nesting depth of a value.
 const MAX_DEPTH: usize = 64;
 
-/// How many elements one parser reads.
+/// Maximum number of elements that one parser reads.
 const MAX_ELEMENTS: usize = 1_000_000;
 
-/// Floats of up to this many characters stay distinct when they pass through JSON.
+/// Maximum length of a float, in characters, that stays distinct from others after a JSON round trip.
 const MAX_SHORT_FLOAT: usize = 15;
 
-/// A syntax error, in words. [`Parser::at`] is its place.
+/// A parsed value or a syntax error message. [`Parser::at`] gives the position of the error.
 type Parsed<T> = Result<T, String>;
 
 pub(in super::super) struct Parser<'a> {
     text: &'a str,
-    /// The byte that is read next.
+    /// The offset of the next byte to read.
     pub(in super::super) at: usize,
     is_json: bool,
     elements: usize,
 }
 
 impl<'a> Parser<'a> {
-    /// A parser of EDN from a byte on.
+    /// Creates an EDN parser that starts at byte offset `at`.
     pub(in super::super) const fn new(text: &'a str, at: usize) -> Self {
         Self { text, at, is_json: false, elements: 0 }
     }
 
-    /// Parses the map that begins here, as JSON if its first key is followed by a colon.
+    /// Parses the map at the current position: as JSON if a colon follows its first key, and otherwise as
+    /// EDN.
     pub(in super::super) fn map_of_either(&mut self) -> Parsed<Edn> {
         let mut probe = Self { is_json: true, ..Self::new(self.text, self.at + 1) };
         probe.skip_blanks();
@@ -67,7 +68,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// Skips discarded elements as well.
+    /// Skips whitespace, comments and elements discarded with `#_`.
     fn skip(&mut self, depth: usize) -> Parsed<()> {
         self.skip_blanks();
         while !self.is_json && self.take("#_") {
@@ -107,7 +108,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// Whether the closing bracket is next, which is taken then.
+    /// Consumes the closing bracket if it comes next, and returns whether it did.
     fn is_closed(&mut self, close: &str, depth: usize) -> Parsed<bool> {
         self.skip(depth)?;
         if self.rest().is_empty() {
@@ -125,7 +126,7 @@ impl<'a> Parser<'a> {
         Ok(items)
     }
 
-    /// Keywords without a namespace of their own get `namespace`.
+    /// Parses a map, applying `namespace` to keyword keys that have no namespace.
     fn map(&mut self, namespace: Option<&str>, depth: usize) -> Parsed<Edn> {
         self.take("{");
         let mut pairs = Vec::new();
@@ -147,7 +148,7 @@ impl<'a> Parser<'a> {
         Ok(Edn::Map(pairs))
     }
 
-    /// The key of a map, and in JSON the colon behind it.
+    /// Parses a map key and, in JSON, the colon after it.
     fn key(&mut self, depth: usize) -> Parsed<Edn> {
         if !self.is_json {
             return self.element(depth);
@@ -161,7 +162,7 @@ impl<'a> Parser<'a> {
         if has_sign { Ok(key) } else { Err("a name has no `:` behind it".to_owned()) }
     }
 
-    /// The characters up to the next delimiter.
+    /// Consumes and returns the characters up to the next delimiter.
     fn token(&mut self, is_key: bool) -> &'a str {
         let ends = |it: char| {
             it.is_whitespace()
@@ -187,7 +188,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// What begins with `#`.
+    /// Parses an element that starts with `#`, such as a set or tagged value.
     fn dispatch(&mut self, depth: usize) -> Parsed<Edn> {
         self.take("#");
         let spelt = if self.take("{") {
@@ -249,7 +250,7 @@ impl<'a> Parser<'a> {
         Ok(Edn::Other(spelt.into()))
     }
 
-    /// What stands between two quotes, with its escapes as they are.
+    /// Consumes a quoted string and returns its contents, without processing escapes.
     fn quoted(&mut self, quote: char) -> Parsed<&'a str> {
         let (rest, mut is_escaped) = (&self.rest()[1..], false);
         let end = rest.bytes().position(|byte| {
@@ -266,7 +267,7 @@ impl<'a> Parser<'a> {
         if !raw.contains('\\') {
             return Ok(raw.into());
         }
-        // UTF-16, since `\u` spells some characters as two halves.
+        // Collect UTF-16 units, since `\u` escapes may form surrogate pairs.
         let (mut units, mut letters) = (Vec::new(), raw.chars());
         while let Some(letter) = letters.next() {
             let letter = match (letter == '\\').then(|| letters.next()).flatten() {
@@ -296,7 +297,8 @@ impl<'a> Parser<'a> {
     }
 }
 
-/// A number in its normal form. JSON has one kind of number; EDN has integers, floats and exact decimals (`M`).
+/// Parses and normalises a number. JSON has one numeric type, whereas EDN distinguishes integers, floats and
+/// exact decimals (`M`).
 fn number(token: &str, is_json: bool) -> Option<Edn> {
     if let Ok(number) = token.parse() {
         return Some(Edn::Int(number));
