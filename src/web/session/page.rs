@@ -1,9 +1,12 @@
-//! The page's handle on the model: messages go in, parts of the view-model come out.
+//! The UI's handle to the model. Components send messages through it and subscribe to parts of the
+//! view-model.
 //!
-//! The shell holds the [`Screen`]. What is open or chosen within a session is in the model;
-//! signals of [`Page`] mirror it, and [`Page::arrange`] changes it.
-//! Only what belongs to the browser is kept here: media queries, hover, stored settings, requests and callbacks.
-//! The root owns all of it for the life of the page. This module and those below it import no other part of the session.
+//! The shell holds the [`Screen`]. The model holds which panels are open and what is selected within a
+//! session. The signals of [`Page`] mirror that state, and [`Page::arrange`] changes it. Only
+//! browser-specific state lives here: media queries, hover, stored settings, requests and callbacks.
+//!
+//! The reactive root owns all of this for the lifetime of the page. This module and its submodules import no
+//! other part of the session.
 
 pub(crate) mod frames;
 pub(crate) mod gesture;
@@ -38,13 +41,13 @@ use crate::shell::theme::Theme;
 
 /// The interval at which costly parts are recomputed during playback, in milliseconds.
 const SLOW_TICK: f64 = 250.0;
-/// The same for what is read aloud.
+/// The interval at which screen reader announcements are updated during playback, in milliseconds.
 const SPEECH_TICK: f64 = 1_000.0;
 
-/// The page, to be passed around. Copies are the same page.
+/// A handle to the session's model and UI state. Copies of this handle share state.
 #[derive(Clone, Copy)]
 pub struct Page {
-    /// The shell around the session.
+    /// The page shell that hosts this session.
     pub(crate) host: Host,
     model: StoredValue<Model, LocalStorage>,
     mirrors: StoredValue<Mirrors, LocalStorage>,
@@ -54,41 +57,42 @@ pub struct Page {
     last_slow_tick: StoredValue<f64>,
     last_speech_tick: StoredValue<f64>,
     waiting: StoredValue<Option<Msg>, LocalStorage>,
-    /// The pointer that is pressed on the picture.
+    /// Tracks whether a pointer is pressed on the picture.
     pub(crate) press: Press,
-    /// The taps on the picture.
+    /// The pending and recent taps on messages in the picture.
     pub(crate) gesture: StoredValue<gesture::Gesture, LocalStorage>,
-    /// When the last frame was played, in milliseconds, while the animation loop runs.
+    /// The time of the last animation frame in milliseconds, or `None` while the playback loop is stopped.
     pub(crate) last_frame: StoredValue<Option<f64>>,
-    /// How many times as fast as usual a run plays.
+    /// The playback speed, as a multiple of the normal speed.
     pub(crate) tempo: RwSignal<f64>,
-    /// The tab that is shown beside the Lab's stage.
+    /// The selected tab of the Lab's side panel.
     pub tab: RwSignal<Tab>,
     /// Whether the Lab's tools are shown.
     pub has_tools: RwSignal<bool>,
-    /// Whether the diagram had no room for some of its stamps.
+    /// Whether the diagram omitted some timestamps for lack of space.
     pub(crate) lacks_stamps: RwSignal<bool>,
-    /// Whether the session is in the guided form, also while another screen is shown.
+    /// Whether the session uses the guided form rather than the Lab, even while another screen is showing.
     pub is_guided: RwSignal<bool>,
-    /// Whether it shows one step and its picture alone, as in a frame of another page.
+    /// Whether the page shows only one step and its picture, for embedding in another page's iframe.
     pub is_embedded: bool,
     /// Whether the Lab's opening scene is in lecture mode.
     pub(crate) is_projected: RwSignal<bool>,
-    /// Whether it is as narrow as a phone: time runs down in the guided form.
+    /// Whether the window is as narrow as a phone. If so, the guided form's time axis is vertical.
     pub is_phone: RwSignal<bool>,
     /// Whether a step's text and its stage share one column.
     pub is_one_column: RwSignal<bool>,
-    /// Whether the guided form has the layout for a small frame: it is embedded, or the whole page in a low frame.
+    /// Whether the guided form uses its compact layout, because the page is embedded or is inside a short
+    /// iframe.
     pub is_compact: RwSignal<bool>,
     /// Whether the guided form's drawer of assumptions is open.
     pub is_assuming: RwSignal<bool>,
-    /// Why a lesson's text did not load, without a full stop.
+    /// The reason why the lesson's file failed to load, without a full stop, or `None` if it has not failed.
     pub lesson_failed: RwSignal<Option<String>>,
-    /// The step that an address names, until the lesson's text is loaded.
+    /// The lesson step named in the URL, kept until the lesson's file has loaded.
     pub step_wanted: RwSignal<Option<String>>,
     /// The glossary; empty until it is loaded.
     pub glossary: RwSignal<lightcone_course::lesson::Glossary>,
-    /// What the inspector's panel shows.
+    /// The selected tab of the inspector panel.
     pub drawer: RwSignal<Drawer>,
     /// Whether the inspector's panel is open.
     pub is_drawer_open: RwSignal<bool>,
@@ -98,81 +102,83 @@ pub struct Page {
     pub is_world: RwSignal<bool>,
     /// Whether time is drawn to scale instead of stretched.
     pub is_true_scale: RwSignal<bool>,
-    /// Whether the free cluster shows its heartbeats.
+    /// Whether heartbeat messages are drawn in the free cluster.
     pub has_heartbeats: RwSignal<bool>,
     /// Whether the fault matrix is shown.
     pub is_matrix: RwSignal<bool>,
-    /// Whether measures are shown instead of events.
+    /// Whether the measures panel is shown instead of the event diagram.
     pub is_measures: RwSignal<bool>,
-    /// The claim whose odds are shown below the lanes, by its id.
+    /// The id of the claim whose odds are shown below the lanes, if any.
     pub odds: RwSignal<Option<&'static str>>,
-    /// The claim whose breach was asked for last, by its id.
+    /// The id of the claim that the user last asked to see in the diagram, if any.
     pub shown_claim: RwSignal<Option<&'static str>>,
-    /// The fault whose text is shown, by its id.
+    /// The id of the fault whose description dialog is open, if any.
     pub about: RwSignal<Option<&'static str>>,
-    /// Whether the presets are shown.
+    /// Whether the presets dialog is open.
     pub is_presets: RwSignal<bool>,
     /// Whether the command palette is open.
     pub is_palette: RwSignal<bool>,
-    /// The exercise that is open, and the text that a link brought for it.
+    /// The id of the open exercise and any source code that a link supplied for it, or `None` if no exercise
+    /// is open.
     pub writing: RwSignal<Option<(String, Option<String>)>>,
-    /// The exercises that the learner has solved, by their ids.
+    /// The ids of the exercises that the learner has solved.
     pub solved: RwSignal<Vec<&'static str>>,
-    /// Light, dark, or as the system has it.
+    /// The colour theme: light, dark or the system default.
     pub theme: RwSignal<Theme>,
-    /// Whether keys of a single character work.
+    /// Whether single-character keyboard shortcuts are enabled.
     pub has_single_keys: RwSignal<bool>,
-    /// The notices that do not come from the model.
+    /// The notices about the browser, its storage and the open link, as opposed to the model's own notices.
     pub remarks: RwSignal<Vec<Remark>>,
-    /// The link that the session was opened from, or nothing.
+    /// The link that the session was opened from, or an empty string.
     pub opened_from: RwSignal<String>,
-    /// The message that is pointed at, in the diagram or on the map: both show it.
+    /// The message under the pointer, in the diagram or in the world view. Both highlight it.
     pub pointed: RwSignal<Option<MessageId>>,
-    /// The linter's reports on the lessons that were dropped last, while they are shown.
+    /// The lint reports on the lesson files last dropped on the page. Empty while their dialog is closed.
     pub reports: RwSignal<Vec<crate::shell::library::dropped::Linted>>,
-    /// The log that is being opened.
+    /// The state of the log import.
     pub logs: Logs,
-    /// Whether the editor's program cannot run, so that the model has an older one.
+    /// Whether the editor's program cannot run, so that the model is still running an older version.
     pub(crate) is_program_stale: RwSignal<bool>,
-    /// The hand-ins that were dropped last.
+    /// The grading state of the hand-in files that were opened last.
     pub(crate) grading: RwSignal<Grading>,
-    /// Moves the space-time diagram so that an event is seen.
+    /// A callback that scrolls an event into view in the space-time diagram.
     pub revealer: StoredValue<Option<Revealer>, LocalStorage>,
-    /// The events that the space-time diagram shows one by one.
+    /// A callback that returns the events that the space-time diagram draws individually.
     pub seen: StoredValue<Option<Seen>, LocalStorage>,
-    /// The space-time diagram as it is painted, for export.
+    /// A callback that returns the space-time diagram as currently drawn, for export.
     pub on_screen: StoredValue<Option<OnScreen>, LocalStorage>,
-    /// The same for the world view, while that is shown.
+    /// A callback that returns the world view as currently drawn, for export while that view is showing.
     pub world_on_screen: StoredValue<Option<OnScreen>, LocalStorage>,
-    /// The same for an instrument with its strip of lanes.
+    /// A callback that returns the current instrument and its strip of lanes as drawn, for export.
     pub instrument_on_screen: StoredValue<Option<OnScreen>, LocalStorage>,
-    /// Shows a difference of two runs in the diagram.
+    /// A callback that reveals a difference between two compared runs in the diagram.
     pub show_difference: StoredValue<Option<ShowDifference>, LocalStorage>,
 }
 
-/// Shows an event of the present run, or of the one at this place that it is compared with.
+/// A callback that reveals an event of the current run or, depending on the `Side`, of the compared run at
+/// the given index.
 pub type ShowDifference = std::rc::Rc<dyn Fn(usize, Side, EventId)>;
 
-/// Moves a picture so that an event is seen.
+/// A callback that scrolls an event into view in a picture.
 pub type Revealer = std::rc::Rc<dyn Fn(EventId)>;
 
-/// Tells which events a picture shows one by one.
+/// A callback that returns the events that a picture draws individually.
 pub type Seen = std::rc::Rc<dyn Fn() -> Vec<EventId>>;
 
-/// Draws what a picture shows now.
+/// A callback that returns a drawing of what a picture currently shows.
 pub type OnScreen = std::rc::Rc<dyn Fn() -> Option<Drawing>>;
 
 impl Page {
-    /// A page that shows a session. To be called once.
+    /// Creates a page that shows `model`, with its own host. Must be called only once.
     pub fn new(model: Model) -> Self {
         Self::within(Host::new(Screen::session(&model)), model)
     }
 
-    /// A page that is the session of a host.
+    /// Creates a page that shows `model`, and attaches it to `host` as its session.
     pub(crate) fn within(host: Host, model: Model) -> Self {
         let mut mirrors = Mirrors::default();
         mirrors.feed(host.course, &model, Model::course);
-        // Opening these again builds them anew.
+        // Opening the inspector or an exercise rebuilds it, even if it is already open.
         let opens_drawer = |msg: &PageMsg| matches!(msg, PageMsg::Drawer(_));
         let opens_exercise = |msg: &PageMsg| matches!(msg, PageMsg::Exercise(_));
         let page = Self {
@@ -241,32 +247,33 @@ impl Page {
         page
     }
 
-    /// The present screen. The calling effect runs again when another is shown.
+    /// Returns the current screen, and subscribes the calling effect to changes.
     pub(crate) fn screen(self) -> Screen {
         self.host.screen()
     }
 
-    /// Shows a screen. A session stays in the Lab or out of it: `guided::show` changes that.
+    /// Switches to `screen`. This does not move the session into or out of the Lab; use `guided::show` for
+    /// that.
     pub(crate) fn show(self, screen: Screen) {
         self.host.show(screen);
     }
 
-    /// Shows the session, outside lecture mode.
+    /// Switches to the session's screen, leaving lecture mode if it is active.
     pub(crate) fn show_session(self) {
         self.show(self.read(Screen::session));
     }
 
-    /// Whether the session is shown in lecture mode.
+    /// Returns whether the session is shown in lecture mode.
     pub(crate) fn is_lecture(self) -> bool {
         self.host.is_lecture()
     }
 
-    /// A fact about what the session shows.
+    /// Returns a memo of `fact` applied to the session's subject: a scene, the sandbox or a log.
     pub(crate) fn subject<T: PartialEq>(self, fact: fn(Subject<'_>) -> T) -> Memo<T> {
         self.part(move |model| fact(Subject::of(model)))
     }
 
-    /// Whether the session can be stepped and changed.
+    /// Returns a memo of whether the session can be stepped and changed.
     pub(crate) fn can_run(self) -> Memo<bool> {
         self.part(|model| Subject::of(model).can_run())
     }
@@ -279,7 +286,7 @@ impl Page {
         if panic::is_dead() {
             return;
         }
-        // Hovering between two taps changes no run, so the waiting taps stay.
+        // Hovering between two taps does not change the run, so the pending taps can wait.
         if !matches!(msg, Msg::Instrument(_)) {
             gesture::send_taps(self);
         }
@@ -287,7 +294,8 @@ impl Page {
         self.send_now(msg);
     }
 
-    /// Opens, closes or chooses a part of the page. Nothing is stored, and only readers of the changed signals run again.
+    /// Opens, closes or selects a panel of the page. This does not save the session, and only the subscribers
+    /// of the changed signals rerun.
     pub fn arrange(self, change: PageMsg) {
         if panic::is_dead() {
             return;
@@ -302,8 +310,8 @@ impl Page {
         self.host.correct_screen();
     }
 
-    /// Sends a message with the next frame, and only the last of several in a row: for dials that are being turned. Any
-    /// other message sends it first.
+    /// Sends `msg` on the next animation frame, replacing a pending message for the same dial. This is for
+    /// dials that are being dragged. Any other message flushes the pending one first.
     pub fn send_soon(self, msg: Msg) {
         if panic::is_dead() {
             return;
@@ -357,7 +365,7 @@ impl Page {
         frames::wake(self);
     }
 
-    /// Shows another session.
+    /// Replaces the current session with `model`.
     pub fn replace(self, model: Model) {
         gesture::send_taps(self);
         self.model.update_value(|shown| shown.become_another(model));
@@ -366,7 +374,7 @@ impl Page {
         frames::wake(self);
     }
 
-    /// Changes the session in a way for which there is no message, and updates the page.
+    /// Mutates the model directly and updates the page. This is for changes that have no `Msg`.
     pub fn change(self, change: impl FnOnce(&mut Model)) {
         if panic::is_dead() {
             return;
@@ -379,7 +387,7 @@ impl Page {
         frames::wake(self);
     }
 
-    /// Moves the diagram so that an event is seen, if it is shown.
+    /// Scrolls `event` into view, if a diagram is showing.
     pub fn reveal(self, event: EventId) {
         let revealer = self.revealer.get_value();
         if let Some(reveal) = revealer {
@@ -387,7 +395,8 @@ impl Page {
         }
     }
 
-    /// Runs at most so many turns, and returns whether there was work. Only the loop of frames calls it.
+    /// Advances playback by `passed`, running at most `turns_most` turns, and returns whether there was work
+    /// to do. Only the playback loop calls this.
     pub(crate) fn tick(self, passed: Duration, turns_most: u32) -> bool {
         bug::note_asked(Some(Asked::Turns(turns_most)));
         let before = self.read(Model::position);
@@ -398,7 +407,7 @@ impl Page {
         now != before || self.read(Model::works_unseen)
     }
 
-    /// Updates the page after ticks.
+    /// Updates the page after one or more calls to `tick`.
     pub(crate) fn ticked(self) {
         self.follow();
     }
@@ -425,17 +434,19 @@ impl Page {
         self.model.with_value(of)
     }
 
-    /// A value that is recomputed with each change of the model, and notifies its readers if it differs.
+    /// Returns a memo that is recomputed on each change of the model, and notifies its subscribers when its
+    /// value changes.
     pub fn part<T: PartialEq>(self, of: impl Fn(&Model) -> T + 'static) -> Memo<T> {
         self.part_of(self.changes, of)
     }
 
-    /// The same, but while a run plays only four times a second: for costly values.
+    /// Like `part`, but recomputed only four times a second during playback. Use this for costly values.
     pub fn slow_part<T: PartialEq>(self, of: impl Fn(&Model) -> T + 'static) -> Memo<T> {
         self.part_of(self.slow_tick, of)
     }
 
-    /// The same, but only while `is_wanted` holds: for values that change too fast to read while a run plays.
+    /// Like `slow_part`, but recomputed only while `is_wanted` returns true. Use this for values that change
+    /// too fast to read during playback.
     pub fn slow_part_while<T: PartialEq>(
         self,
         is_wanted: impl Fn() -> bool + 'static,
@@ -450,12 +461,14 @@ impl Page {
         )
     }
 
-    /// Runs the calling effect again when such a part may have changed.
+    /// Subscribes the calling effect to changes of the model, throttled to four times a second during
+    /// playback.
     pub fn follow_beats(self) {
         self.slow_tick.track();
     }
 
-    /// The same, but while a run plays only once a second: for what is read aloud.
+    /// Like `part`, but recomputed only once a second during playback. Use this for text that screen readers
+    /// announce.
     pub fn spoken_part<T: PartialEq>(self, of: impl Fn(&Model) -> T + 'static) -> Memo<T> {
         self.part_of(self.speech_tick, of)
     }
@@ -467,12 +480,12 @@ impl Page {
         })
     }
 
-    /// Opens the inspector's panel on a page.
+    /// Opens the inspector panel on the given tab.
     pub fn open_drawer(self, drawer: Drawer) {
         self.arrange(PageMsg::Drawer(drawer));
     }
 
-    /// Lays a dialog over the page.
+    /// Opens a dialog.
     pub fn open(self, dialog: Dialog) {
         self.send(Msg::Dialog(dialog));
     }
@@ -484,7 +497,7 @@ impl Page {
     }
 }
 
-/// Whether both turn the same dial, so that the later of the two is all that counts.
+/// Returns whether two messages adjust the same control, so that the later one supersedes the earlier.
 fn is_same_dial(one: &Msg, other: &Msg) -> bool {
     matches!((one, other), (Msg::Dial(one, _), Msg::Dial(other, _)) if one == other)
         || matches!(
@@ -493,7 +506,7 @@ fn is_same_dial(one: &Msg, other: &Msg) -> bool {
         )
 }
 
-/// A message in the form that the link of a bug report can repeat, if it has one.
+/// Converts `msg` to a form that a bug report's link can replay, if there is one.
 fn asked(msg: &Msg) -> Option<Asked> {
     let act = match msg {
         Msg::Act(act) => act.clone(),

@@ -1,7 +1,7 @@
-//! The picture beside a lesson's step: without heads, larger, framed by the step, and with what the step lets one
-//! point at or move.
+//! The picture beside a lesson step. Compared with the Lab's, it has no toolbars, is magnified, shows the
+//! range that the step specifies, and has the step's clickable and draggable handles.
 //!
-//! Must not know what the step asks.
+//! Must not depend on what the step asks.
 
 use lightcone_app::picture::PictureKind;
 use lightcone_app::screen::{self, Charted, Handles};
@@ -21,13 +21,13 @@ use crate::session::pictures::diagram::{Diagram, odds};
 use crate::session::pictures::menus::Menus;
 use crate::session::pictures::table;
 
-/// How many steps of a key lead from one end of the picture to the other.
+/// The number of arrow key presses that move an event across the whole picture.
 const KEYS: f64 = 50.0;
 
-/// A hand moves an event by whole milliseconds, in nanoseconds.
+/// The granularity with which an event is dragged, in nanoseconds.
 const FINE: f64 = 1e6;
 
-/// The picture.
+/// Builds the picture beside a lesson step.
 pub fn of_lesson(page: Page, menus: Menus) -> El {
     let (diagram, body) = Diagram::with_body(page, menus, true);
     let handles = page.part(screen::handles);
@@ -55,7 +55,7 @@ pub fn of_lesson(page: Page, menus: Menus) -> El {
         .class_by("has-strip", move || has_strip.get())
         .class_by("has-twins", move || has_twins.get())
         .attr("aria-label", say!("lesson.space-time-diagram"))
-        // Whatever else is the picture of a step stands here, in a box of the class `panel-picture`.
+        // A step's picture other than the lanes goes here, in an element of the class `panel-picture`.
         .shows_if(
             move || has_chart.get(),
             move || vec![el("div").child(diagram.caption()).child(diagram.outcomes()), charted(page, chart)],
@@ -65,7 +65,7 @@ pub fn of_lesson(page: Page, menus: Menus) -> El {
         .child(table::table(page, diagram.painted))
 }
 
-/// The chart that is the picture of a step: painted for the size of its box, and said in words.
+/// Builds a step's chart, drawn to fit its container, with a text alternative.
 fn charted(page: Page, chart: Memo<Option<Charted>>) -> El {
     let paper = el("div").class("magnified").attr("aria-hidden", "true");
     let size = dom::size_of(&paper);
@@ -83,7 +83,7 @@ fn charted(page: Page, chart: Memo<Option<Charted>>) -> El {
         }
     });
     let measured = paper.clone();
-    // Who points at a dip sees below what the nodes said to one another just then.
+    // Clicking a point of the chart shows the messages from that time in the lanes below.
     let look = move |event: PointerEvent| {
         let (place, (width, height)) = (measured.raw().get_bounding_client_rect(), size.get_untracked());
         let x = (f64::from(event.client_x()) - place.left()) * width / place.width().max(1.0);
@@ -99,14 +99,14 @@ fn charted(page: Page, chart: Memo<Option<Charted>>) -> El {
     el("div").class("panel-picture").attr("role", "img").attr_by("aria-label", words).child(paper)
 }
 
-/// What a step counts, below the lanes.
+/// Builds the list of a step's counters, which is shown below the lanes.
 fn counted(rows: &[(String, String)]) -> El {
     let row =
         |(name, value): &(String, String)| el("div").child(el("dt").text(name)).child(el("dd").text(value));
     el("dl").class("tally").attr("aria-label", say!("picture.counted")).children(rows.iter().map(row))
 }
 
-/// The events that are answers, each a button where it stands.
+/// Builds a button over each event that can be picked as the answer.
 fn picks(diagram: Diagram, handles: Memo<Handles>) -> Vec<El> {
     // Only the right answer keeps its ring.
     let is_answered = diagram.page.read(|model| model.guide().phase == Phase::Answered);
@@ -120,7 +120,8 @@ fn picks(diagram: Diagram, handles: Memo<Handles>) -> Vec<El> {
     handles.with(|handles| handles.picks.clone()).into_iter().map(one).collect()
 }
 
-/// Whom each node is about to hear first, each a button on its lane that holds that word back.
+/// Returns a view with a button on each node's lane that delays the first message that the node is about to
+/// receive.
 fn firsts(diagram: Diagram) -> impl Fn() -> Vec<El> {
     let all = diagram.page.part(screen::firsts);
     let one = move |first: screen::First| {
@@ -129,7 +130,8 @@ fn firsts(diagram: Diagram) -> impl Fn() -> Vec<El> {
         let button = button("first", hold).attr("aria-label", &name).text(&text);
         diagram.keep_where(&button, move |picture, now| {
             let lane = picture.lanes.iter().find(|lane| lane.node == node)?;
-            // The card stands at the present: the button goes behind it while there is room, else before it.
+            // The node's card is at the current time. The button goes after it if there is space, and
+            // otherwise before it.
             let (frame, x) = (picture.frame, picture.frame.x(now));
             let (behind, before) = if frame.is_vertical { (140.0, 44.0) } else { (260.0, 110.0) };
             let x = if x + behind + before < frame.width { x + behind } else { x - before };
@@ -140,16 +142,16 @@ fn firsts(diagram: Diagram) -> impl Fn() -> Vec<El> {
     move || all.get().into_iter().map(one).collect()
 }
 
-/// The event that can be moved along its lane: the run follows the hand.
+/// Builds the handle for dragging an event along its lane. The run updates during the drag.
 fn dragged(diagram: Diagram, handles: Memo<Handles>) -> El {
     let drag = move || handles.with(|handles| handles.drag.clone());
-    // Where the hand took it, and where the dial stood then.
+    // The pointer's position on the axis and the dial's value when the drag began.
     let taken = StoredValue::new(None::<(f64, i64)>);
     let along = move |event: &PointerEvent| {
         let place = diagram.stage.with_value(|stage| dom::point_in(stage.raw(), event));
         diagram.picture(|picture| {
             let at = picture.frame.turned(Point::new(place.0, place.1));
-            // A hand may leave the picture; what it moves does not.
+            // The pointer may leave the picture, but the dragged event must not.
             let window = picture.frame.window;
             picture.frame.value(at.x).clamp(window.from, window.to)
         })

@@ -1,6 +1,7 @@
-//! The quiz beside the picture: a question, its answers, and the way on; and its letters in the picture.
+//! The quiz beside the picture: a question about lettered events, its answer buttons, and a button to
+//! continue.
 //!
-//! Must not know who judges.
+//! Must not depend on how answers are graded.
 
 use lightcone_app::screen::{self, QuizView};
 use lightcone_app::{Model, Msg, Phase, Quizzing};
@@ -10,12 +11,12 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// The quiz, or the offer to begin one.
+/// Builds the quiz in progress, or the button that starts one.
 pub fn quiz(page: Page) -> El {
     let view = page.part(screen::quiz);
     let offer = page.part(offered);
     let here = page.part(|model| (model.scene().id, model.guide().step));
-    // The step in which it was gone through: there the way on comes first again.
+    // The scene and step in which the quiz was completed. There, its button is no longer the primary one.
     let done = RwSignal::new(None);
     let content = move || match (view.get(), offer.get()) {
         (Some(view), _) => asked(page, &view, move || done.set(Some(untrack(|| here.get())))),
@@ -38,13 +39,13 @@ pub fn quiz(page: Page) -> El {
     quiz
 }
 
-/// How many questions are offered.
+/// Returns the number of quiz questions that are currently available.
 fn offered(model: &Model) -> usize {
     let is_ready = !model.guide().is_shown || model.guide().phase == Phase::Answered;
     if is_ready && !model.trace().is_empty() { model.quiz_kinds().len() } else { 0 }
 }
 
-/// Asks about what can be seen.
+/// Poses a quiz question about the events that are visible in the diagram.
 fn ask(page: Page) {
     let seen = page.seen.with_value(|seen| seen.as_ref().map(|seen| seen())).unwrap_or_default();
     page.send(Msg::Quiz(Quizzing::Ask(seen)));

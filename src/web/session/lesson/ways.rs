@@ -1,4 +1,4 @@
-//! The links into Practice, the puzzles and the notes, for the map, the recaps and a lesson's summary.
+//! Links from the course map, the recaps and a lesson's summary to Practice, the puzzles and the notes.
 
 use lightcone_app::Model;
 use lightcone_app::next::Thing;
@@ -15,10 +15,10 @@ use crate::screens::practice::{exam, link, to_kind};
 use crate::session::page::Page;
 use crate::shell::{library, next, share};
 
-/// The id of the glossary's page below `learn/`.
+/// The id of the glossary's page under `learn/`.
 const GLOSSARY: &str = "glossary";
 
-/// How many links a summary has beside its button, with those to challenges and to an exercise.
+/// The maximum number of links in a lesson's summary, counting those to challenges and to an exercise.
 const MAX_LINKS: usize = 2;
 
 fn to_exam() -> El {
@@ -30,7 +30,8 @@ fn row(says: &str, links: Vec<El>) -> Option<El> {
         .then(|| el("p").class("lesson-links to-drills").child(el("span").text(says)).children(links))
 }
 
-/// The links to the kinds and to the unsolved puzzles that follow some lessons. A frame and a listed course have none.
+/// Returns the links to the practice problem kinds and to the unsolved puzzles that build on `lessons`. Both
+/// lists are empty in an embedded page or a custom course.
 fn after(page: Page, lessons: &[&str]) -> [Vec<El>; 2] {
     let lessons = if page.is_embedded || page.read(Model::course).is_listed { &[] } else { lessons };
     let kinds = ways::kinds().filter(|(_, drill)| drill.follows(lessons));
@@ -46,7 +47,7 @@ fn rows([kinds, puzzles]: [Vec<El>; 2]) -> Vec<El> {
     [row(say!("ways.problems"), kinds), row(say!("ways.puzzles"), puzzles)].into_iter().flatten().collect()
 }
 
-/// The lesson whose last step is shown.
+/// Returns the current lesson's id if its last step is showing.
 fn ended(page: Page) -> Option<&'static str> {
     page.read(|model| (model.guide().step + 1 == model.guide().ids().all().len()).then(|| model.lesson_id()))
 }
@@ -62,24 +63,24 @@ fn after_step(page: Page) -> [Vec<El>; 2] {
     [kinds, puzzles]
 }
 
-/// The rows of a lesson's last step; none in another step.
+/// Builds the rows of follow-up links for a lesson's last step. Other steps have none.
 pub fn of_step(page: Page) -> Vec<El> {
     rows(after_step(page)).into_iter().chain(to_notes(page)).collect()
 }
 
-/// How many links those have.
+/// Returns the number of practice and puzzle links that the current step shows.
 pub fn count_of_step(page: Page) -> usize {
     after_step(page).iter().map(Vec::len).sum()
 }
 
-/// The rows of a recap of these lessons.
+/// Builds the rows of practice and puzzle links for a recap of `lessons`.
 pub fn of_recap(page: Page, lessons: &[&str]) -> Vec<El> {
     let [mut kinds, puzzles] = after(page, lessons);
     kinds.extend((!kinds.is_empty()).then(to_exam));
     rows([kinds, puzzles])
 }
 
-/// The row of the whole map. A listed course has no Practice.
+/// Builds the course map's row of revision links. A custom course has no links to Practice.
 pub fn of_map(page: Page) -> Option<El> {
     let course = page.read(Model::course);
     let mut links =
@@ -88,7 +89,7 @@ pub fn of_map(page: Page) -> Option<El> {
     row(say!("ways.before-exam"), links)
 }
 
-/// The row below the search's results, for a learner who looked for the notes or the glossary.
+/// Builds the links below the search results, for a learner who was looking for the notes or the glossary.
 pub fn of_search(page: Page) -> Option<El> {
     row(say!("ways.before-exam"), to_pages(page))
 }
@@ -103,12 +104,13 @@ fn glossary(page: Page) -> Option<String> {
     share::notes(page.read(Model::course), GLOSSARY)
 }
 
-/// The row that leads from a lesson's summary to its notes, and to the glossary. A challenge or a set ends on a task, and has none.
+/// Builds the links from a lesson's summary to its notes and to the glossary. Challenges and sets have none,
+/// because they end on a task.
 fn to_notes(page: Page) -> Option<El> {
     let id = ended(page).filter(|id| !page.is_embedded && syllabus::topics().any(|topic| topic.id == *id))?;
     let notes = el("a").attr("href", &share::notes(page.read(Model::course), id)?).text(say!("ways.notes"));
     let glossary = glossary(page).map(|to| el("a").attr("href", &to).text(say!("ways.glossary")));
-    // A link to a step opens before the course is known.
+    // Start hidden, because a linked step opens before the course is known.
     let row = el("p").class("to-notes").attr("hidden", "");
     let own = row.clone();
     spawn_local(async move {

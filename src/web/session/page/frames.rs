@@ -10,13 +10,14 @@ use crate::kit::prelude::*;
 use crate::kit::{dom, panic};
 use crate::session::page::{Page, gesture};
 
-/// How long a frame may work, in milliseconds.
+/// The time budget for simulation in each animation frame, in milliseconds.
 const BUDGET: f64 = 8.0;
 
-/// The most turns between two readings of the clock. A frame begins with one, since a single turn may outlast it.
+/// The maximum number of turns between two checks of the elapsed time. Each frame starts with a batch of one,
+/// because a single turn may exceed the budget.
 const TURNS: u32 = 64;
 
-/// Starts the loop if something moves and it is not running.
+/// Starts the playback loop if the run is playing and the loop is not already active.
 pub fn wake(page: Page) {
     if page.read(Model::is_moving) && page.last_frame.get_value().is_none() {
         page.last_frame.set_value(Some(dom::now_millis()));
@@ -61,7 +62,7 @@ fn frame(page: Page) {
     page.ticked();
 }
 
-/// Restarts the loop when the tab is visible again.
+/// Installs a listener that restarts the playback loop when the tab becomes visible again.
 pub fn watch(page: Page) {
     dom::listen::<web_sys::Event>(&document(), "visibilitychange", move |_| {
         if !document().hidden() {

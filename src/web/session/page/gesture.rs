@@ -1,7 +1,7 @@
-//! One rule for all pictures of a run: a target stays where it is while it is held, and for a moment after a tap.
+//! Keeps tap targets from moving while they are pressed and briefly after a tap, in all pictures of a run.
 //!
-//! Playback stands while a pointer is pressed on the picture. A tap that would rewind the run is marked at once, and sent when
-//! the moment has passed without a further one.
+//! Playback is suspended while a pointer is pressed on the picture. A tap that would rewind the run is marked
+//! immediately, but applied only after a short delay without further taps.
 
 use std::cell::Cell;
 use std::time::Duration;
@@ -17,38 +17,38 @@ use crate::kit::prelude::*;
 use crate::kit::{dom, double_tap, press};
 use crate::session::page::Page;
 
-/// How long the picture waits for a further tap.
+/// How long to wait for another tap before the pending taps are applied.
 const MOMENT: Duration = Duration::from_millis(900);
 
-/// How near to an earlier tap another one is on the same spot, in pixels.
+/// The maximum distance at which two taps count as hitting the same spot, in pixels.
 const SPOT: f64 = 20.0;
 
-/// The boxes of the pictures.
+/// The CSS selector for the pictures' containers.
 const PICTURES: &str = ".stage-sky";
 
-/// What keeps its height while a pointer is pressed.
+/// The CSS selectors of the elements whose height is frozen while a pointer is pressed.
 const HELD: [&str; 4] =
     [".is-above", ".is-below .miss", ".guided-stage", ".guided .stage-sky > .stage-caption"];
 
-/// The taps on the picture.
+/// The pending and recent taps on messages in the picture.
 #[derive(Default)]
 pub(crate) struct Gesture {
-    /// The tapped messages that are not sent yet, with their marks.
+    /// The messages whose taps have not been applied yet, each with its marker element.
     taps: Vec<(MessageRef, Element)>,
-    /// Counts the moments, so that only the timer of the last one acts.
+    /// A counter that increases whenever the tap delay restarts, so that only the latest timer takes effect.
     moment: u32,
-    /// Where each message was tapped last, in the picture's box.
+    /// The position of the last tap on each message, relative to the picture's container.
     spots: Vec<(MessageRef, Point)>,
-    /// The lesson and step of these spots.
+    /// The lesson id and step index in which the tap positions were recorded.
     step: (&'static str, usize),
 }
 
-/// Whether playback has to stand.
+/// Returns whether playback must be suspended, because a pointer is pressed or taps are pending.
 pub(crate) fn is_held(page: Page) -> bool {
     page.press.is_down() || has_taps(page)
 }
 
-/// Loses a message that was tapped, or brings it back.
+/// Handles a tap on a message by dropping the message, or by restoring it if it was dropped.
 pub(crate) fn tap(page: Page, name: MessageRef, event: &MouseEvent) {
     let toggle = move || page.send(Msg::Network(NetworkMsg::Toggle(name)));
     let Some((picture, at)) = place(event) else { return toggle() };
@@ -76,7 +76,8 @@ pub(crate) fn tap(page: Page, name: MessageRef, event: &MouseEvent) {
     begin_moment(page);
 }
 
-/// A tap on no message: brings back the one that was lost on this spot, whose label may have moved. Says whether there is one.
+/// Handles a tap that hit no message by restoring a message that was dropped at this spot, since its label
+/// may have moved. Returns whether there was one.
 pub(crate) fn tap_again(page: Page, event: &MouseEvent) -> bool {
     let Some((_, at)) = place(event) else { return false };
     let is_lost = |name| page.read(|model| tap_loses(model) && model.is_dropped(name));
@@ -87,7 +88,7 @@ pub(crate) fn tap_again(page: Page, event: &MouseEvent) -> bool {
     name.map(|name| tap(page, name, event)).is_some()
 }
 
-/// Sends the taps that wait. They come before any other change.
+/// Applies the pending taps. This must happen before any other change to the model.
 pub(crate) fn send_taps(page: Page) {
     let taps = page.gesture.try_update_value(|gesture| std::mem::take(&mut gesture.taps));
     for (name, mark) in taps.unwrap_or_default() {
@@ -115,7 +116,8 @@ fn step(page: Page) -> (&'static str, usize) {
     page.read(|model| (model.lesson_id(), model.guide().step))
 }
 
-/// The picture's box and the pointer's place in it. A click by key has none.
+/// Returns the picture's container and the pointer's position in it. Returns `None` for a click made by
+/// keyboard.
 fn place(event: &MouseEvent) -> Option<(Element, Point)> {
     let picture =
         press::picture_of(event, PICTURES).filter(|_| event.type_() != "click" || event.detail() != 0)?;
@@ -123,7 +125,7 @@ fn place(event: &MouseEvent) -> Option<(Element, Point)> {
     Some((picture, Point::new(x, y)))
 }
 
-/// Follows the pointer for the life of the page.
+/// Installs the pointer listeners, which last for the lifetime of the page.
 pub(crate) fn watch(page: Page) {
     hold_height_while_pressed();
     watch_drags(page);
@@ -135,7 +137,8 @@ pub(crate) fn watch(page: Page) {
     });
 }
 
-/// The second click of a double click on the last beat would hit whatever the step has in that place.
+/// Suppresses the second click of a double click on a step's last beat. It would otherwise hit whatever the
+/// step then shows at that position.
 fn end_double_clicks_with_the_beats(page: Page) {
     let began_on_beat = Cell::new(false);
     dom::listen_first::<MouseEvent>(&window(), "click", move |click| {
@@ -149,14 +152,15 @@ fn end_double_clicks_with_the_beats(page: Page) {
     });
 }
 
-/// A drag changes the texts around the picture, which must not move it or a slider under the finger.
+/// Freezes the height of the texts around the picture while a pointer is pressed. A drag changes those texts,
+/// which must not shift the picture or a slider under the finger.
 fn hold_height_while_pressed() {
-    // The list of a `select` may swallow the pointer's release.
+    // The drop-down list of a `select` may swallow the `pointerup` event.
     for name in ["pointerdown", "pointerup", "pointercancel", "keydown", "change"] {
         dom::listen::<Event>(&window(), name, move |_| {
             let is_held = name == "pointerdown";
             let parts = HELD.iter().filter_map(|selector| document().query_selector(selector).ok()?);
-            // All are measured before one is changed, so that the page is laid out once.
+            // Measure all elements before changing any, so that the page is laid out only once.
             let height = |part: &Element| is_held.then(|| part.get_bounding_client_rect().height());
             for (height, part) in Vec::from_iter(parts.map(|part| (height(&part), part))) {
                 if let Some(height) = height {
@@ -168,22 +172,23 @@ fn hold_height_while_pressed() {
     }
 }
 
-/// Tells the model when a drag begins and ends, before the dragged element hears of it.
+/// Installs listeners that tell the model when a drag begins and ends, before the dragged element receives
+/// the event.
 fn watch_drags(page: Page) {
     let set = move |is_dragging| {
         if page.read(|model| drag::differs(model, is_dragging)) {
             page.change(|model| drag::set(model, is_dragging));
         }
     };
-    // A slider jumps to the pointer at once.
+    // A slider jumps to the pointer on the press, so its drag begins immediately.
     dom::listen_first(&window(), "pointerdown", move |event: PointerEvent| {
         set(event.target().is_some_and(|it| it.has_type::<HtmlInputElement>()));
     });
-    // A further tap may slip by a pixel, which must not send the earlier ones.
+    // The pointer may move by a pixel during another tap, which must not flush the pending taps.
     dom::listen_first(&window(), "pointermove", move |event: PointerEvent| {
         set(event.buttons() != 0 && !has_taps(page));
     });
-    // The list of a `select` may swallow the pointer's release.
+    // The drop-down list of a `select` may swallow the `pointerup` event.
     for name in ["pointerup", "pointercancel", "keydown", "change"] {
         dom::listen_first::<Event>(&window(), name, move |_| set(false));
     }

@@ -3,13 +3,14 @@
 use lightcone_app::hand_in::Gradebook;
 use lightcone_app::hand_in::courses::Scope;
 
-/// How far the hand-ins are graded.
+/// The progress of grading a batch of hand-in files.
 #[derive(Clone)]
 pub enum Grading {
-    /// There are none.
+    /// No hand-ins are being graded or shown.
     Idle,
-    /// What is being checked, or why grading has stopped.
+    /// A status message about what is being checked, or why grading has stopped.
     Status(String),
-    /// The results. If a file names another course than the teacher's: the other way to grade, with its label.
+    /// The finished grades. If a file names a course other than the teacher's, the second field holds the
+    /// alternative grading scope and its button label.
     Done(Box<Gradebook>, Option<(Scope, String)>),
 }

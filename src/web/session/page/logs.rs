@@ -1,36 +1,36 @@
-//! The state of opening a log. `lab::logs` reads the files, and `dialogs::log` shows how far that is.
+//! The state of a log import. `lab::logs` reads the files, and `dialogs::log` shows the progress.
 
 use web_sys::File;
 
 use crate::kit::prelude::*;
 
-/// What is being read, or why reading has failed.
+/// The status of a log import.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Reading {
-    /// Nothing.
+    /// No log is being read.
     #[default]
     Nothing,
-    /// The file of this name.
+    /// The file with this name is being read.
     Under(String),
-    /// A file was refused: its name, and the reason without a full stop.
+    /// A file was rejected. Holds its name and the reason, without a full stop.
     Refused(String, String),
 }
 
-/// The log that is being opened. Copies share their state.
+/// A handle to the state of the log import. Copies of this handle share state.
 #[derive(Clone, Copy)]
 pub struct Logs {
-    /// What is being read.
+    /// The status of the current import.
     pub reading: RwSignal<Reading>,
-    /// The files that were dropped or chosen last.
+    /// The log files that were last dropped on the page or selected.
     pub files: StoredValue<Vec<File>, LocalStorage>,
-    /// The text that was pasted as a log: it outlives its dialog.
+    /// The pasted log text, which is kept after its dialog closes.
     pub pasted: StoredValue<String>,
-    /// The number of the latest request. Answers to earlier ones are ignored.
+    /// The sequence number of the latest request. Replies to earlier requests are ignored.
     request: StoredValue<u32>,
 }
 
 impl Logs {
-    /// With nothing to read.
+    /// Creates the state with no import in progress.
     pub fn new() -> Self {
         Self {
             reading: RwSignal::new(Reading::Nothing),
@@ -40,20 +40,20 @@ impl Logs {
         }
     }
 
-    /// Cancels the request that is under way.
+    /// Cancels the import in progress.
     pub fn stop(self) {
         self.request.update_value(|request| *request = request.wrapping_add(1));
         self.reading.set(Reading::Nothing);
     }
 
-    /// Replaces it by a request for the file of this name, and returns the new number.
+    /// Cancels any import in progress, starts a request for the file `name`, and returns its sequence number.
     pub(crate) fn begin(self, name: &str) -> u32 {
         self.stop();
         self.reading.set(Reading::Under(name.to_owned()));
         self.request.get_value()
     }
 
-    /// Whether the answer to a request is still wanted.
+    /// Returns whether the reply to `request` is still wanted.
     pub(crate) fn awaits(self, request: u32) -> bool {
         self.request.get_value() == request
     }

@@ -1,7 +1,8 @@
 //! Signals that mirror values of the model.
 //!
-//! Unlike a [`crate::kit::memo::Memo`], a mirror is up to date as soon as a message was sent, so a listener can read it at once.
-//! Components only read a mirror, and change its value by a message. A value that is set directly stays until the model's changes.
+//! Unlike a [`crate::kit::memo::Memo`], a mirror is up to date as soon as a message has been sent, so a
+//! listener can read it immediately. Components only read a mirror, and change its value by sending a
+//! message. A value that is set directly persists until the model's value changes.
 
 use std::cell::RefCell;
 
@@ -12,7 +13,7 @@ use crate::kit::prelude::*;
 type Update = Box<dyn Fn(&Model)>;
 type Renew = Box<dyn Fn(&PageMsg)>;
 
-/// The writing ends of all mirrors.
+/// The callbacks that keep all mirror signals in sync with the model.
 #[derive(Default)]
 pub struct Mirrors {
     updates: Vec<Update>,
@@ -20,7 +21,7 @@ pub struct Mirrors {
 }
 
 impl Mirrors {
-    /// A signal that notifies its readers when the value differs.
+    /// Creates a signal that mirrors `of(model)` and notifies its subscribers when the value changes.
     pub fn add<T: PartialEq + Send + Sync + 'static>(
         &mut self,
         model: &Model,
@@ -29,7 +30,8 @@ impl Mirrors {
         self.add_renewed(model, of, |_| false)
     }
 
-    /// A signal that also notifies them after certain messages.
+    /// Creates a mirror signal that also notifies its subscribers on each message that matches
+    /// `is_renewed_by`, even if the value is unchanged.
     pub fn add_renewed<T: PartialEq + Send + Sync + 'static>(
         &mut self,
         model: &Model,
@@ -46,7 +48,7 @@ impl Mirrors {
         signal
     }
 
-    /// Makes a mirror of a signal that exists already.
+    /// Makes an existing `signal` mirror `of(model)`.
     pub fn feed<T: PartialEq + Send + Sync + 'static>(
         &mut self,
         signal: RwSignal<T>,
@@ -64,12 +66,12 @@ impl Mirrors {
         }));
     }
 
-    /// Brings all signals up to date.
+    /// Updates all mirror signals from `model`.
     pub fn update(&self, model: &Model) {
         self.updates.iter().for_each(|update| update(model));
     }
 
-    /// Notifies the readers of the signals that a message renews.
+    /// Notifies the subscribers of each signal whose `is_renewed_by` predicate matches `msg`.
     pub fn renew(&self, msg: &PageMsg) {
         self.renewals.iter().for_each(|renew| renew(msg));
     }

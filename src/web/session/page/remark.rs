@@ -2,29 +2,29 @@
 
 use crate::kit::words::say;
 
-/// A notice that does not come from the model.
+/// A notice about the browser, its storage or the open link, as opposed to one from the model.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Remark {
-    /// What was stored could not be read.
+    /// The stored session could not be parsed, and has been kept as a backup.
     SetAside {
-        /// Why, in a sentence.
+        /// A sentence that explains why the stored session could not be parsed.
         why: String,
-        /// What was stored.
+        /// The raw text of the stored session.
         text: String,
     },
     /// Another tab has the page open.
     Elsewhere,
-    /// A link took the place of this session.
+    /// Opening a link replaced the previous session, which is held here in serialised form.
     Replaced(String),
-    /// The run of another screen took the place of this session.
+    /// A run from another screen replaced the previous session, which is held here in serialised form.
     Displaced(String),
-    /// The link was open before, and has resumed where it was left.
+    /// This link had been opened before, and its session has resumed where the user left off.
     Left(String),
     /// Describes the run that a search has found and opened.
     Found(String),
-    /// Why the language that was asked for is not shown.
+    /// Explains why the page is not shown in the requested language.
     Untranslated(String),
-    /// A lesson was dropped and has no problems.
+    /// A lesson file was dropped on the page and has no lint problems.
     Dropped(String),
     /// The browser lacks features that the page uses.
     OldBrowser,
@@ -33,12 +33,12 @@ pub enum Remark {
 }
 
 impl Remark {
-    /// Whether it is about the link that is open.
+    /// Returns whether this notice concerns the currently open link.
     pub const fn is_of_link(&self) -> bool {
         matches!(self, Self::Replaced(_) | Self::Displaced(_) | Self::Left(_) | Self::Found(_))
     }
 
-    /// Its text.
+    /// Returns the text of the notice.
     pub(crate) fn says(&self) -> String {
         match self {
             Self::SetAside { why, .. } => say!("notices.it-is-set-aside", why),
@@ -52,7 +52,7 @@ impl Remark {
         }
     }
 
-    /// Whether it is shown as a warning.
+    /// Returns whether the notice is styled as a warning.
     pub(crate) const fn warns(&self) -> bool {
         !matches!(
             self,

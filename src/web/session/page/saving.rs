@@ -1,4 +1,5 @@
-//! When the session is stored: soon after each change, and at once when the page is left.
+//! Saves the session to browser storage: shortly after each change, and immediately when the user leaves the
+//! page.
 
 use std::cell::Cell;
 use std::time::Duration;
@@ -14,7 +15,7 @@ use crate::session::page::Page;
 use crate::session::page::remark::Remark;
 use crate::shell::address;
 
-/// How long after a change the session is stored: changes in a row are stored once.
+/// The delay between a change and saving the session, so that a burst of changes is saved only once.
 const SOON: Duration = Duration::from_millis(500);
 
 thread_local! {
@@ -22,7 +23,7 @@ thread_local! {
     static WAS_SHOWN: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Stores the session after a moment.
+/// Schedules a save of the session, unless one is already pending.
 pub fn keep_soon(page: Page) {
     if !IS_DUE.replace(true) {
         let then = move || {
@@ -34,10 +35,10 @@ pub fn keep_soon(page: Page) {
     }
 }
 
-/// Stores the session now.
+/// Saves the session immediately.
 pub fn keep(page: Page, is_closed: bool) {
     IS_DUE.set(false);
-    // A visitor who has seen no lesson yet has no session, and finds the front page again.
+    // Save nothing for a visitor who has not seen a session yet, so that they return to the front page.
     if !untrack(|| page.screen().is_session()) && !WAS_SHOWN.get() {
         return;
     }
@@ -50,7 +51,7 @@ pub fn keep(page: Page, is_closed: bool) {
     storage::keep(&link, text, is_closed);
 }
 
-/// The session as text, unless nothing was done in it yet.
+/// Serialises the session, or returns `None` if nothing has happened in it yet.
 pub fn text(page: Page) -> Option<String> {
     page.read(|model| {
         let model = model.session();
@@ -61,7 +62,7 @@ pub fn text(page: Page) -> Option<String> {
     })
 }
 
-/// Puts a session that a link has replaced back in its place.
+/// Restores a session that a link had replaced, from its serialised `text`.
 pub fn bring_back(page: Page, text: &str) {
     page.remarks.update(|remarks| remarks.retain(|remark| !remark.is_of_link()));
     if let Ok(model) = app::restore(text) {
@@ -71,7 +72,7 @@ pub fn bring_back(page: Page, text: &str) {
     }
 }
 
-/// Stores the session when the page is left or hidden.
+/// Installs listeners that save the session when the page is left or hidden.
 pub fn watch(page: Page) {
     // The learner may leave for another screen before the session is first stored.
     follow(move || WAS_SHOWN.set(page.screen().is_session() || WAS_SHOWN.get()));
@@ -84,7 +85,8 @@ pub fn watch(page: Page) {
     });
 }
 
-/// The session of a record, or a remark on why it has none. A record that cannot be read is set aside.
+/// Restores the session from a stored record, if there is one. An unparsable record is kept as a backup, and
+/// a notice with the reason is returned instead.
 pub fn of_record(
     record: Option<&Record>,
     bug: Option<storage::BugNote>,
@@ -94,7 +96,7 @@ pub fn of_record(
     let restore = if is_first_release { app::restore_first_release } else { app::restore };
     match restore(&record.text) {
         Ok(mut model) => {
-            // After a bug the record may be a moment older than where the session stood.
+            // After a crash, the record may be slightly behind the position that the session had reached.
             if let Some(bug) = bug.filter(|bug| model.position().turn < bug.turn && !model.is_moving()) {
                 model.update(Msg::Seek(bug.turn));
             }

@@ -1,7 +1,7 @@
-//! The space-time diagram: its heads, its picture on a canvas, and the table that is its twin.
+//! The space-time diagram: its toolbars, its canvas, and the table that serves as its text alternative.
 //!
-//! The picture comes as plain data from the layer `diagram`; here it is painted when something has changed, moved by
-//! pointer and keys, and made to speak. Must not know how anything is laid out.
+//! The `diagram` layer supplies the picture as plain data. This module repaints it on changes, handles
+//! pointer and keyboard input, and exposes it to screen readers. Must not depend on how anything is laid out.
 
 mod aids;
 mod anchors;
@@ -46,73 +46,73 @@ use lightcone_diagram::{Half, Index, Picture, Stage, View, Window};
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::Trace;
 
-/// The diagram's own state: how it is looked at, and what was painted last. Copies are the same diagram.
+/// A handle to the diagram's view state and its last painted picture. Copies of this handle share state.
 #[derive(Clone, Copy)]
 pub(crate) struct Diagram {
     pub(crate) page: Page,
     menus: Menus,
-    /// Whether it stands beside a lesson's step, which frames it.
+    /// Whether the diagram is shown beside a lesson step, which then determines its visible range.
     is_guided: bool,
     canvas: StoredValue<El, LocalStorage>,
-    /// The box above the canvas, which has the pointer and the focus.
+    /// The overlay on the canvas that receives pointer events and the focus.
     pub(crate) stage: StoredValue<El, LocalStorage>,
     size: ReadSignal<(f64, f64)>,
-    /// Has the size measured at once.
+    /// A callback that measures the diagram's size immediately.
     measure: StoredValue<Rc<dyn Fn()>, LocalStorage>,
-    /// Which stretch of the run is shown.
+    /// The range of the run that is visible.
     stretch: RwSignal<Stretch>,
     /// How far the lanes are scrolled, in pixels.
     scroll: RwSignal<f64>,
-    /// Whether the window moves with the present.
+    /// Whether the visible range scrolls to follow the current time.
     is_following: RwSignal<bool>,
-    /// The event that Tab leads to.
+    /// The event that receives the focus when the user tabs into the diagram.
     stop: RwSignal<Option<EventId>>,
-    /// Whether that event has the focus, and was reached by a key.
+    /// Whether the diagram's tab stop event has the focus and was reached by keyboard.
     is_focused: RwSignal<bool>,
-    /// The event below the pointer.
+    /// The hovered event. It stays set while its tooltip lingers.
     hover: RwSignal<Option<EventId>>,
-    /// The same without the time that a tip lingers.
+    /// The event under the pointer right now, without the delay for which a tooltip lingers.
     pointed: StoredValue<Option<EventId>>,
     selected: Memo<Selection>,
-    /// Counts the paintings, so that what lies above the picture can follow it.
+    /// A counter of repaints, which overlays track in order to update with the picture.
     pub(crate) painted: RwSignal<u32>,
     kept: StoredValue<Kept, LocalStorage>,
     /// The pictures of the runs that this one is compared with.
     beside: StoredValue<beside::AllBeside, LocalStorage>,
-    /// Counts what must be painted anew for a reason of the page's own.
+    /// A counter that is incremented to force a repaint when the model has not changed.
     nudges: RwSignal<u32>,
 }
 
-/// Which stretch of a run is shown.
+/// The range of a run that the diagram shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 enum Stretch {
-    /// The whole run while that can be read, and later only as much of its end as can.
+    /// The whole run while it fits legibly, and after that only its most recent part.
     #[default]
     Latest,
     /// The whole run.
     Whole,
-    /// What was chosen.
+    /// A range that the user has chosen.
     Chosen(Window),
-    /// The latest stretch as it was when a drag began.
+    /// The automatic range, frozen at the start of a drag.
     Held(Window),
 }
 
-/// What is kept from one painting to the next.
+/// State that is cached between repaints of the diagram.
 #[derive(Default)]
 struct Kept {
-    /// The picture while it is compared with others; else the stage has it.
+    /// The picture during a comparison with other runs. Otherwise it is part of `stage`.
     picture: Option<Picture>,
     stage: Option<Stage>,
     cache: PictureCache,
     cones: stage::Cones,
-    /// The same with what marks its differences, while it is compared.
+    /// The picture with its differences marked, during a comparison with other runs.
     half: Option<Half>,
     painter: Painter,
-    /// The whole run of the scene of this id as its author made it: what the picture's scale goes by.
+    /// A scene id and the complete default run of that scene, which determines the picture's scale.
     scale: Option<(&'static str, Box<(Trace, Index)>)>,
 }
 
-/// The diagram with its heads.
+/// Builds the Lab's space-time diagram with its toolbars.
 pub fn diagram(page: Page, menus: Menus) -> El {
     let (diagram, body) = Diagram::with_body(page, menus, false);
     let body = body
@@ -134,7 +134,8 @@ pub fn diagram(page: Page, menus: Menus) -> El {
 }
 
 impl Diagram {
-    /// A diagram, and the element with its backdrop, canvas and marks, which is to be put into the document.
+    /// Creates a diagram and the element that holds its backdrop, canvas and markers. The caller must insert
+    /// that element into the document.
     pub(crate) fn with_body(page: Page, menus: Menus, is_guided: bool) -> (Self, El) {
         let canvas = el("canvas").class("space-time-picture").attr("aria-hidden", "true");
         let stage = el("div").class("space-time-picture");
@@ -173,7 +174,8 @@ impl Diagram {
         (diagram, body.shows(anchors::marks(diagram)))
     }
 
-    /// Whether time runs down: as it was chosen, or since there is no room beside a lesson on a phone.
+    /// Returns whether the time axis is vertical, either by the user's choice or because a lesson is shown on
+    /// a phone.
     fn is_vertical(self) -> bool {
         self.is_guided
             && self.page.is_phone.get_untracked()
@@ -181,8 +183,8 @@ impl Diagram {
             || self.page.read(|model| model.view.look.is_vertical)
     }
 
-    /// What has been looked at belongs to a scene along an axis; another one is looked at from the start. Other settings
-    /// of the same scene are seen where one looked before.
+    /// Installs an effect that resets zoom and scroll when the scene, lesson step, axis or observer changes.
+    /// Changing the scene's settings keeps them.
     fn begin_anew(self) {
         let what = self
             .page
@@ -200,7 +202,8 @@ impl Diagram {
         });
     }
 
-    /// Without the Lab's tools there is no button *Follow*, so a pan lasts only until the run moves.
+    /// Installs an effect that undoes a pan when the run moves while the Lab's tools are closed, because the
+    /// *Follow* button is then hidden.
     fn return_to_present(self) {
         let position = self.page.part(Model::position);
         follow(move || {
@@ -212,13 +215,13 @@ impl Diagram {
         });
     }
 
-    /// Paints anew whenever something that can be seen has changed.
+    /// Installs an effect that repaints the diagram whenever something visible changes.
     fn follow_run(self) {
         let run = self.page.part(|model| {
             let run = Arc::as_ptr(model.engine().setup()).addr();
             let others = model.others().iter().map(|other| (other.position(), other.chosen()));
             let others: Vec<_> = others.collect();
-            // What a lesson keeps to itself while it asks is shown as soon as it is answered.
+            // Whatever a lesson hides during a question must appear as soon as it is answered.
             let asked = (
                 model.open_question().is_some(),
                 model.is_asking(),
@@ -241,11 +244,12 @@ impl Diagram {
             self.page.has_tools.track();
             self.page.odds.track();
             self.page.shown_claim.track();
-            // The rest of the page is another for another run, and the picture has another size when that is there.
+            // Another run changes the rest of the page and hence the picture's size, so wait for the layout.
             let subject = run.with(|run| run.0);
             if before.replace(subject).is_some_and(|before| before != subject) {
                 return dom::when_settled(move || {
-                    // The page may show its other form by then, which has a picture of its own.
+                    // By then the page may have switched between the Lab and the guided form, which disposes
+                    // of this diagram.
                     if self.measure.try_with_value(|measure| measure()).is_some() {
                         self.nudge();
                     }
@@ -254,7 +258,7 @@ impl Diagram {
             let is_focused = self.is_focused.get().then(|| self.stop.get()).flatten();
             let (width, height) = self.size.get();
             let view = (self.stretch.get(), self.scroll.get(), self.is_following.get());
-            // The table lies over the picture then.
+            // The table and the measures cover the picture, so there is no need to paint it.
             if !self.page.is_table.get() && !self.page.is_measures.get() && width >= 1.0 && height >= 1.0 {
                 self.paint((width, height), view, is_focused, !is_moving.get(), colours.get());
                 self.painted.update(|n| *n = n.wrapping_add(1));
@@ -262,7 +266,7 @@ impl Diagram {
                 if lacks_stamps != self.page.lacks_stamps.get_untracked() {
                     self.page.lacks_stamps.set(lacks_stamps);
                 }
-                // Only under a spotlight does pointing add a label.
+                // Hovering adds a label only while a spotlight is active.
                 if self.kept.with_value(|kept| kept.stage.is_some() && kept.cache.spotlight().is_some()) {
                     self.page.pointed.track();
                     self.hover.track();
@@ -315,12 +319,12 @@ impl Diagram {
         });
     }
 
-    /// Has the picture painted anew.
+    /// Forces a repaint of the diagram.
     fn nudge(self) {
         self.nudges.update(|n| *n = n.wrapping_add(1));
     }
 
-    /// Reads the picture that was painted last.
+    /// Calls `of` with the last painted picture. Returns `None` if nothing has been painted yet.
     pub(crate) fn picture<T>(self, of: impl FnOnce(&Picture) -> T) -> Option<T> {
         self.kept.with_value(|kept| {
             kept.stage.as_ref().map(|stage| &stage.picture).or(kept.picture.as_ref()).map(of)

@@ -1,4 +1,5 @@
-//! A step's aids outside the canvas: the band of outcomes, and the handles of fuses.
+//! A lesson step's visual aids outside the canvas: the band of outcomes, and the handles of the timeout
+//! indicators.
 
 use lightcone_app::aids::RestCache;
 use lightcone_diagram::aids::{self, outcome};
@@ -9,11 +10,11 @@ use crate::kit::dom;
 use crate::kit::el::{El, el, follow};
 use crate::kit::prelude::*;
 
-/// A higher band, as in a lecture, is magnified.
+/// The unscaled height of the outcome band, in pixels. A taller band, as in a lecture, is magnified.
 const NATURAL_HEIGHT: f64 = 88.0;
 
 impl Diagram {
-    /// The outcomes above the picture.
+    /// Builds the band of outcomes above the picture.
     pub(crate) fn outcomes(self) -> El {
         let (page, cache) = (self.page, StoredValue::new_local(RestCache::default()));
         let outcomes = page.part(move |model| {
@@ -39,7 +40,7 @@ impl Diagram {
             .child(text)
     }
 
-    /// The tips of the fuses on the lanes.
+    /// Builds the drag handles at the ends of the timeout indicators on the lanes.
     pub(crate) fn fuse_handles(self) -> El {
         let handles = move || {
             self.painted.track();

@@ -1,4 +1,4 @@
-//! Elements that stay at a place of the picture, and the picture as it is exported.
+//! Anchors DOM elements to positions in the picture, and provides the picture for export.
 
 use std::rc::Rc;
 
@@ -12,7 +12,7 @@ use crate::kit::dom;
 use crate::kit::el::{El, el, follow};
 use crate::kit::prelude::*;
 
-/// The letters of the events that a question of the quiz is about.
+/// Returns a view of the letters that label the events in the current quiz question.
 pub(super) fn marks(diagram: Diagram) -> impl Fn() -> Vec<El> {
     let marks = diagram.page.part(screen::quiz_marks);
     move || {
@@ -26,7 +26,8 @@ pub(super) fn marks(diagram: Diagram) -> impl Fn() -> Vec<El> {
 }
 
 impl Diagram {
-    /// A ring around the envelope that is pointed at here or on the map, where it has come to on its way.
+    /// Builds a ring at the current position of the message that is hovered in the diagram or in the world
+    /// view.
     pub(crate) fn envelope(self) -> El {
         let ring = el("div").class("envelope").attr("aria-hidden", "true");
         let page = self.page;
@@ -38,7 +39,7 @@ impl Diagram {
         ring
     }
 
-    /// Keeps an element where an event stands.
+    /// Keeps `element` positioned on the event that `event` returns.
     pub(crate) fn keep_at(self, element: &El, event: impl Fn() -> Option<EventId> + 'static) {
         self.keep_where(element, move |picture, _| {
             let event = event();
@@ -47,7 +48,8 @@ impl Diagram {
         });
     }
 
-    /// Keeps an element at a place of the picture, which may depend on where the present is on its axis.
+    /// Keeps `element` at the position that the callback computes from the picture and the current time. The
+    /// element is hidden if there is no position.
     pub(crate) fn keep_where(self, element: &El, place: impl Fn(&Picture, f64) -> Option<Point> + 'static) {
         let element = element.clone();
         follow(move || {

@@ -1,6 +1,6 @@
-//! How lanes and axis are arranged: checkboxes and buttons, and the way back from each.
+//! The controls for the layout of the lanes and the axis, with undo and redo.
 //!
-//! Must not know what an arrangement looks like.
+//! Must not depend on how a layout is drawn.
 
 use lightcone_app::{Model, Msg, Selection, ViewMsg};
 use lightcone_diagram::Look;
@@ -12,7 +12,7 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// The choices, for the popover of the lanes.
+/// Builds the layout options for the lanes popover.
 pub(super) fn choices(page: Page) -> El {
     let look = page.part(|model| model.view.look.clone());
     let flag = move |name: &str, hint: &str, is_on: fn(&Look) -> bool, change: fn(bool) -> ViewMsg| {
@@ -63,7 +63,7 @@ pub(super) fn choices(page: Page) -> El {
     el("div").child(boxes).child(row)
 }
 
-/// Only those that talk with the selected node.
+/// Builds the checkbox that shows only the nodes that communicate with the selected node.
 fn talks(page: Page) -> El {
     let node = page.part(|model| (model.view.look.talks_with, selected(model)));
     let flip = move || {
@@ -91,7 +91,7 @@ fn mover(page: Page, name: &str, by: i32) -> El {
         .text(name)
 }
 
-/// The selected node, or that of the selected event.
+/// Returns the selected node, or the node of the selected event.
 pub(super) fn selected(model: &Model) -> Option<NodeId> {
     match model.view.selection {
         Selection::Node(node) => Some(node),

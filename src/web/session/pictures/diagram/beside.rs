@@ -1,7 +1,7 @@
-//! The pictures of the runs that are compared with the present one, moved together with its picture.
+//! The pictures of the runs that are compared with the current one. They pan and zoom with its picture.
 //!
-//! All are laid out at once, on the same stretch of the axis; what is chosen in one is chosen in the others. Must not
-//! know how runs are compared, nor how a difference looks.
+//! All pictures are laid out together over the same range of the axis, and a selection in one applies to the
+//! others. Must not depend on how runs are compared or how a difference is drawn.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -26,18 +26,18 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::{Drawer, ShowDifference};
 
-/// What a run is called; no two that are compared have the same name.
+/// The name of a compared run, which is unique within the comparison.
 pub(super) type Name = Arc<str>;
 
-/// How many events of another run are looked at in one frame, before its picture is laid out.
+/// The maximum number of a compared run's events that are indexed per frame, before its picture is laid out.
 const SLICE: usize = 30_000;
 
-/// The names of the runs beside the present one.
+/// Returns the names of the runs that are compared with the current one.
 pub(super) fn names(model: &Model) -> Vec<String> {
     model.others().iter().map(|other| other.name().to_owned()).collect()
 }
 
-/// The other runs' pictures, by the runs' names.
+/// The picture state of each compared run, keyed by the run's name.
 #[derive(Default)]
 pub(super) struct AllBeside(Vec<(Name, Beside)>);
 
@@ -55,13 +55,13 @@ impl AllBeside {
     }
 }
 
-/// What is kept of another run's picture from one painting to the next.
+/// The state of a compared run's picture that is cached between repaints.
 #[derive(Default)]
 pub(super) struct Beside {
     canvas: Option<El>,
     size: (f64, f64),
     index: Index,
-    /// The run that the index belongs to.
+    /// The address of the run's setup, which identifies the run that `index` belongs to.
     run: usize,
     half: Option<Half>,
     painter: Painter,
@@ -70,7 +70,8 @@ pub(super) struct Beside {
 }
 
 impl Diagram {
-    /// Lays out and paints all runs; says whether there are several to paint. The view is the present run's.
+    /// Lays out and paints the current run, using `view`, together with the compared runs. Returns whether
+    /// the comparison was painted.
     pub(super) fn paint_worlds(self, kept: &mut Kept, model: &Model, view: &View, changes: u32) -> bool {
         let others = model.others();
         if !self.follow_worlds(model, view) {
@@ -78,7 +79,7 @@ impl Diagram {
         }
         let views: Option<Vec<_>> = (0..others.len()).map(|place| model.other_view(place)).collect();
         let Some(views) = views else { return false };
-        // While long runs play, they are held against one another only when they stand still.
+        // Long runs are compared only while playback is paused.
         if !view.speaks && !model.are_short() {
             return false;
         }
@@ -124,7 +125,7 @@ impl Diagram {
         painted == Some(true)
     }
 
-    /// Brings the others' indices up to date, a slice of long ones at a time; says whether they are.
+    /// Updates the compared runs' indices, in batches for long runs. Returns whether all are up to date.
     fn follow_worlds(self, model: &Model, view: &View) -> bool {
         let is_done = self.beside.try_update_value(|all| {
             let follows =
@@ -137,7 +138,7 @@ impl Diagram {
         is_done == Some(true)
     }
 
-    /// All pictures as they are on screen, if there are several.
+    /// Returns one drawing of all runs as they appear on screen, or `None` if no comparison is showing.
     pub(super) fn worlds_on_screen(self) -> Option<Drawing> {
         let (names, is_vertical) = self.page.read(|model| (names(model), model.view.look.is_vertical));
         if names.is_empty() {
@@ -154,7 +155,7 @@ impl Diagram {
         })
     }
 
-    /// The pictures of all runs: that of the present one, and beside it those that it is compared with.
+    /// Builds the grid that holds the current run's picture, `here`, and the pictures of the compared runs.
     pub(super) fn tiles(self, here: El) -> El {
         let page = self.page;
         let names = page.part(names);
@@ -183,7 +184,7 @@ impl Diagram {
             .each(move || names.get(), Clone::clone, move |name| self.tile(name.get_untracked()))
     }
 
-    /// The picture of another run, with its head.
+    /// Builds the header and the picture of the compared run `name`.
     fn tile(self, name: String) -> El {
         let page = self.page;
         let id = id_of(&name);
@@ -203,7 +204,7 @@ impl Diagram {
                 part.as_ref().map_or_else(
                     || say!("beside.being-compared-dialog").to_owned(),
                     |part| {
-                        // Where pictures stand beside one another there is no room for the whole of it.
+                        // Side-by-side pictures leave no space for the full description.
                         let says = if is_tight.get() { &part.brief } else { &part.says };
                         part.chosen.as_ref().map_or_else(|| says.clone(), |chosen| format!("{says} {chosen}"))
                     },
@@ -232,7 +233,7 @@ impl Diagram {
         el("div").class("tile").child(head).child(body)
     }
 
-    /// Selects a difference, wherever it happened, and brings it into sight.
+    /// Selects a differing event in the current run or a compared one, and scrolls it into view.
     fn show_difference(self, place: usize, side: Side, event: EventId) {
         match side {
             Side::Here => {
@@ -254,18 +255,18 @@ impl Diagram {
     }
 }
 
-/// Where the run of this name stands among those that the present one is compared with.
+/// Returns the index of the compared run called `name`.
 fn place_of(model: &Model, name: &str) -> Option<usize> {
     model.others().iter().position(|other| other.name() == name)
 }
 
-/// An id for what describes a run's picture: another for each name.
+/// Returns the element id for the description of a compared run's picture. Each name gets a distinct id.
 fn id_of(name: &str) -> String {
     let part = |c: char| if c.is_ascii_alphanumeric() { c.to_string() } else { format!("-{:x}-", c as u32) };
     format!("beside-{}", name.chars().map(part).collect::<String>())
 }
 
-/// Another run's picture. Copies are the same picture.
+/// A handle to a compared run's picture. Copies of this handle share state.
 #[derive(Clone, Copy)]
 pub(super) struct Tile {
     diagram: Diagram,
@@ -273,7 +274,7 @@ pub(super) struct Tile {
 }
 
 impl Tile {
-    /// Reads what is kept of it.
+    /// Calls `of` with this picture's cached state, if it still exists.
     fn with<T>(self, of: impl FnOnce(&Beside) -> T) -> Option<T> {
         let name = self.name.try_get_value()?;
         self.diagram.beside.try_with_value(|all| all.get(&name).map(of)).flatten()
@@ -288,7 +289,7 @@ impl Tile {
         self.diagram.beside.try_update_value(|all| all.get_mut(&name).map(change)).flatten()
     }
 
-    /// Does something with the run, which stands at some place.
+    /// Calls `what` with this compared run's index, and sends the resulting message, if any.
     fn send(self, what: impl FnOnce(usize) -> Option<Comparing>) {
         let page = self.diagram.page;
         let place = self.name.with_value(|name| page.read(|model| place_of(model, name)));
@@ -297,7 +298,7 @@ impl Tile {
         }
     }
 
-    /// Reads the run, its place, and what is kept of its picture.
+    /// Calls `of` with the model, this compared run's index and its picture's cached state.
     fn read<T>(self, of: impl FnOnce(&Model, usize, &Beside) -> Option<T>) -> Option<T> {
         self.name.with_value(|name| {
             self.diagram.page.read(|model| {
@@ -307,7 +308,7 @@ impl Tile {
         })
     }
 
-    /// Follows the size of the box, and forgets it when it goes.
+    /// Tracks the size of `stage`, and discards the picture's cached state when the tile is removed.
     fn follow_box(self, canvas: &El, stage: &El) {
         let size = dom::size_of(stage);
         let canvas = canvas.clone();
@@ -358,7 +359,7 @@ impl Tile {
             .child(focused)
     }
 
-    /// Selects what is at a point of the picture.
+    /// Selects the event at point `at`, or the send event of the message there.
     pub(super) fn choose(self, at: Point) {
         let event = match self.half(|half| half.picture.hit(at)).flatten() {
             Some(Hit::Event(event) | Hit::Block(event, _)) => Some(event),
@@ -370,8 +371,8 @@ impl Tile {
         self.send(|place| event.map(|event| Comparing::Select(place, event)));
     }
 
-    /// The same keys as in the present run's picture: along a lane, across lanes, and select. What moves the picture
-    /// moves all.
+    /// Handles a key press as the current run's picture does: moving along or across lanes, and selecting.
+    /// Panning and zooming apply to all pictures.
     fn on_key(self, event: &KeyboardEvent) {
         let diagram = self.diagram;
         let singles = diagram.page.has_single_keys.get_untracked();
@@ -396,7 +397,8 @@ impl Tile {
         event.prevent_default();
     }
 
-    /// Moves the focus; the first key brings it to what is selected there, or to the last event.
+    /// Moves the focus across lanes or along a lane. The first key press focuses the selected event, or else
+    /// the last event.
     fn walk(self, lanes_on: isize, events_on: isize) {
         let to = self.read(|model, place, beside| {
             let view = model.other_view(place)?;
@@ -439,7 +441,7 @@ impl Tile {
         }
     }
 
-    /// What has the focus, in words.
+    /// Returns the description of the focused event, or an empty string if there is none.
     fn focused(self) -> String {
         let Some(event) = self.with(|beside| beside.focus).flatten() else { return String::new() };
         let name = |half: &Half| {
@@ -451,7 +453,8 @@ impl Tile {
 }
 
 impl Beside {
-    /// Brings the index up to date, or begins a new one where the run is another; says whether there is no more to do.
+    /// Indexes the next batch of the run's events, starting over if the run has changed. Returns whether the
+    /// index is up to date.
     fn follow(&mut self, other: &ComparedRun, view: &View) -> bool {
         let run = Arc::as_ptr(other.engine().setup()).addr();
         if self.run != run {
