@@ -1,4 +1,5 @@
-//! Any scene or program in `cluster`: the lesson seats the nodes, and names the rows, events and messages to show.
+//! Shows any scene or program in the `cluster` instrument. The lesson arranges the nodes, and names the card
+//! rows, events and messages to show.
 
 mod drawings;
 mod landscape;
@@ -26,9 +27,10 @@ const OPTIONS: [&str; 19] = [
     "looks", "cart", "code", "tiles", "dawn", "spread", "pipes", "calls",
 ];
 const MAX_ROWS: usize = 3;
-/// A larger ring has pipes only where a message is.
+/// Maximum number of nodes in a ring for which all links are drawn. A larger ring shows only links that carry
+/// a message.
 const MAX_MESHED: usize = 4;
-/// The share of a pipe on which a node sees its own messages.
+/// The fraction of a link, next to the observing node, on which that node can see its own messages.
 const NEAR: f64 = 0.28;
 
 fn items(list: &str) -> impl Iterator<Item = &str> {
@@ -39,7 +41,8 @@ fn listed<'a>(input: &Input<'a>, option: &str) -> impl Iterator<Item = &'a str> 
     items(input.spec.option(option).unwrap_or_default())
 }
 
-/// The colour of a text by the option `colours`, or else the item's own.
+/// Returns an item's colour according to the option `colours`, or the item's own colour if that option is not
+/// set.
 fn tone(input: &Input<'_>, item: &Item) -> Option<Tone> {
     let has = |word| item.text.split(|sign: char| !sign.is_alphanumeric()).any(|own| own == word);
     let number = match input.spec.option("colours") {
@@ -49,7 +52,7 @@ fn tone(input: &Input<'_>, item: &Item) -> Option<Tone> {
     if item.is_wrong { Some(Tone::Lost) } else { number.map(Tone::conversation) }
 }
 
-/// The nodes of each `seats`.
+/// Parses each `seats` option into a group of nodes.
 fn groups(input: &Input<'_>) -> Result<Vec<Vec<NodeId>>, String> {
     let (trace, mut seen) = (input.trace(), Vec::new());
     let mut node = |name: &str| {
@@ -167,14 +170,15 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     Ok(board.finish())
 }
 
-/// The node whose view is shown: by `eyes`, or while a question is open by `eyes asked`.
+/// Returns the node whose point of view is shown, as named by the option `eyes`, or by `eyes asked` during a
+/// question.
 fn eyes(input: &Input<'_>) -> Result<Option<NodeId>, String> {
     let name = input.spec.option("eyes").or(input.spec.option("eyes asked").filter(|_| input.is_asking));
     let node = |name| NodeId::first(input.cards.len()).find(|node| input.trace().name(*node) == name);
     name.map(|name| node(name).ok_or_else(|| say!("protocol.no-seat", name))).transpose()
 }
 
-/// A node of which only the name is known.
+/// Draws a node whose state the observer cannot see, as its name and a question mark.
 fn unknown(board: &mut Board<'_>, card: &NodeCard) {
     let (at, radius) = (board.beside(card.node, 0.0, 0.0), board.radius);
     board.pen.class("cluster-unknown");
@@ -184,8 +188,10 @@ fn unknown(board: &mut Board<'_>, card: &NodeCard) {
     board.describe(card, &["?".to_owned()], 1.25);
 }
 
-/// The messages under way or lost, and on each pipe the latest of those that `keeps` names.
-/// One of `calls` that its receiver has not answered is drawn as lost, since a tick would read as success.
+/// Returns the messages to draw: those in flight or lost, and on each link the latest delivered one that the
+/// option `keeps` names.
+///
+/// An unanswered request listed in `calls` is drawn as lost, because a tick would suggest success.
 fn flights(input: &Input<'_>) -> Vec<Flight> {
     let (trace, mut flights) = (input.trace(), traffic::flights(input));
     let under_way = flights.len();
@@ -204,19 +210,20 @@ fn flights(input: &Input<'_>) -> Vec<Flight> {
     flights
 }
 
-/// The events so far with a label that the option lists, the latest first.
+/// Returns the events so far whose label is listed in `option`, latest first.
 fn named<'a>(input: &'a Input<'_>, option: &'a str) -> impl Iterator<Item = EventId> + 'a {
     let trace = input.trace();
     trace.events().rev().filter(move |&event| {
         let sent = trace.message(event).and_then(|message| trace.sent(message)).unwrap_or(event);
-        // A list cannot hold a comma, so the words before a label's number will do.
+        // A list item cannot contain a comma, so the part of the label before its number also matches.
         let stem = trace.label_word(sent).split(" {n},").next();
         trace.at(event) <= input.now()
             && listed(input, option).any(|word| Some(word) == stem || word == trace.label(sent))
     })
 }
 
-/// A node's latest such event since its last crash.
+/// Returns a node's latest non-message event whose label is listed in `option`, unless the node has crashed
+/// since.
 fn latest(input: &Input<'_>, node: NodeId, option: &str) -> Option<EventId> {
     let trace = input.trace();
     let event = named(input, option).find(|it| trace.node(*it) == node && trace.message(*it).is_none())?;
@@ -224,7 +231,7 @@ fn latest(input: &Input<'_>, node: NodeId, option: &str) -> Option<EventId> {
     (!later.any(|it| (trace.node(it), trace.kind(it)) == (node, EventKind::Crash))).then_some(event)
 }
 
-/// What the harm at a node is called.
+/// Returns the description of the last claim violation at a node, if any.
 fn harm<'a>(input: &Input<'a>, node: NodeId) -> Option<&'a str> {
     let trace = input.source.trace;
     let mut failures =
@@ -233,7 +240,7 @@ fn harm<'a>(input: &Input<'a>, node: NodeId) -> Option<&'a str> {
     Some(translate(&own.says))
 }
 
-/// A node's disc, on its halo and its burst, or else its drawing.
+/// Draws a node as its custom illustration, or else as a disc with an optional halo and failure starburst.
 fn disc(board: &mut Board<'_>, card: &NodeCard, icon: &str) {
     let (input, at) = (board.input, board.beside(card.node, 0.0, 0.0));
     if let Some(name) = things::look(input, card) {
@@ -253,7 +260,8 @@ fn disc(board: &mut Board<'_>, card: &NodeCard, icon: &str) {
     board.named_disc(card, icon, card.icon, -i8::from(is_harmed));
 }
 
-/// The tag above a node, for its harm, its outage or its latest event, and its crown. Returns them in words.
+/// Draws a node's crown and the tag above it, which shows a failure, an outage or its latest event. Returns
+/// their text descriptions.
 fn remark(board: &mut Board<'_>, card: &NodeCard) -> Vec<String> {
     let (input, node) = (board.input, card.node);
     let said = latest(input, node, "says").map(|event| Item::new(input.trace().spoken_label(event)));

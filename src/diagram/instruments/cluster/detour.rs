@@ -1,24 +1,27 @@
-//! The detour of a moving chip round texts and nodes. It is planned for the whole way, so that the chip does not jump.
+//! Routes a moving message chip around text and nodes. The detour is planned for the whole path, so that the
+//! chip does not jump.
 
 use crate::instruments::Rect;
 use crate::shape::Point;
 
-/// At so many points of its way a chip's place is chosen.
+/// Number of sample points along a chip's path at which its sideways offset is chosen.
 const STOPS: usize = 33;
-/// A chip may stand so many steps to each side, and move by so many from one stop to the next.
+/// Maximum sideways offset of a chip, in steps. `SWERVE` is the maximum change between adjacent sample
+/// points.
 const SIDE: usize = 40;
 const SWERVE: usize = 5;
-/// What a covered square pixel costs, against a step to the side.
+/// Cost of covering one square pixel of an obstacle, relative to one step of sideways offset.
 const COVERED: f64 = 50.0;
 
-/// How far a chip stands to the side at each stop, in pixels.
+/// A chip's sideways offset from its link at each sample point, in pixels.
 pub(super) struct Detour([f64; STOPS]);
 
 impl Detour {
-    /// The least and smoothest detour. `area` gives the chip's box at a share of its way, so many pixels to the side.
+    /// Plans the smallest and smoothest detour around `obstacles`. `area` maps a fraction of the path and a
+    /// sideways offset in pixels to the chip's box.
     pub(super) fn plan(area: impl Fn(f64, f64) -> Rect, step: f64, obstacles: &[Rect]) -> Self {
         let aside = |lane: usize| lane as f64 - SIDE as f64;
-        // For each stop and lane: the cost of the best way there, and its lane at the stop before.
+        // For each sample point and offset: the cost of the best path to it, and that path's previous offset.
         let mut best: Vec<Vec<(f64, usize)>> = Vec::new();
         for stop in 0..STOPS {
             let reach = |lane: usize| {
@@ -41,12 +44,12 @@ impl Detour {
         Self(all)
     }
 
-    /// No detour.
+    /// Returns a detour with zero offset everywhere.
     pub(super) const fn none() -> Self {
         Self([0.0; STOPS])
     }
 
-    /// How far to the side the chip stands at a share of its way.
+    /// Returns the chip's sideways offset in pixels at fraction `share` of its path.
     pub(super) fn aside(&self, share: f64) -> f64 {
         let along = share.clamp(0.0, 1.0) * (STOPS - 1) as f64;
         let stop = (along as usize).min(STOPS - 2);
@@ -58,7 +61,7 @@ fn cheapest(all: impl Iterator<Item = (f64, usize)>) -> (f64, usize) {
     all.min_by(|a, b| a.0.total_cmp(&b.0)).unwrap_or_default()
 }
 
-/// Three boxes that nearly fill a disc.
+/// Approximates a disc with three overlapping rectangles.
 pub(super) fn disc(at: Point, radius: f64) -> [Rect; 3] {
     [(2.0, 0.9), (1.65, 1.65), (0.9, 2.0)].map(|(x, y)| Rect::around(at, (x * radius, y * radius)))
 }

@@ -1,4 +1,5 @@
-//! Terms, roles and votes in `cluster`, under the names of Raft's servers and of the store's members.
+//! Reads terms, roles and votes for the `cluster` instrument. It recognises the labels used by both Raft's
+//! servers and the store's members.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{EventKind, NodeCard, NodeStatus, Note, NoteKind};
@@ -10,17 +11,17 @@ use crate::instruments::Input;
 use crate::shape::{Font, Point};
 use crate::source::lost_at;
 
-/// The labels of a request for a vote, and of its two answers.
+/// The message labels of a vote request. `GRANTS` and `REFUSES` hold the labels of its replies.
 pub(super) const ASKS: [&str; 2] = ["RequestVote", "vote?"];
 pub(super) const GRANTS: [&str; 2] = ["granted", "yes"];
 pub(super) const REFUSES: [&str; 2] = ["refused", "no"];
 
-/// Each stretch in which a server led, with its term.
+/// Returns a note for each interval in which a server was leader. The note's number is the term.
 pub(super) fn reigns<'a>(input: &'a Input<'_>) -> impl Iterator<Item = Note<'a>> {
     input.trace().notes().filter(|note| note.kind == NoteKind::Stretch && note.words.starts_with("lead"))
 }
 
-/// The term that a server believes it leads.
+/// Returns the term in which a server currently believes that it is the leader, if any.
 pub(super) fn led_term(input: &Input<'_>, node: NodeId) -> Option<u32> {
     reigns(input).find(|reign| reign.node == node && reign.to.is_none())?.number
 }
@@ -29,25 +30,25 @@ pub(super) fn term(board: &Board<'_>, node: NodeId) -> Option<u32> {
     board.value(node, "term")?.colour
 }
 
-/// The role of a server that runs. Its card has it behind the term.
+/// Returns the role of a running server, which follows the term on its card.
 pub(super) fn role<'a>(board: &Board<'a>, card: &NodeCard) -> Option<&'a str> {
     let term = board.value(card.node, "term").filter(|_| card.status == NodeStatus::Up)?;
     term.text.rsplit(' ').next()
 }
 
-/// The votes that a server has counted, and how many there could be.
+/// Returns the number of votes that a server has counted, and the number of possible votes.
 pub(super) fn tally(board: &Board<'_>, node: NodeId) -> (usize, usize) {
     board.tally(node, if board.input.row(node, "command").is_some() { "votes" } else { "quorum" })
 }
 
-/// How many such answers a server has got in its term.
+/// Counts the replies with one of the given labels that a server has received in its current term.
 pub(super) fn answers(board: &Board<'_>, node: NodeId, labels: [&str; 2]) -> usize {
     let (trace, term) = (board.input.trace(), term(board, node));
     let own = trace.events().filter(|&it| (trace.node(it), trace.kind(it)) == (node, EventKind::Receive));
     own.filter(|&it| trace.label_number(it) == term && labels.contains(&trace.label_word(it))).count()
 }
 
-/// The votes of a candidate, or of a leader until the next write, cut or crash.
+/// Returns `(votes, total)` for a candidate, or for a new leader until the next write, link cut or crash.
 pub(super) fn votes(board: &Board<'_>, node: NodeId) -> Option<(usize, usize)> {
     let (input, (count, total)) = (board.input, tally(board, node));
     if count == 0 || !board.shows("votes") {
@@ -57,23 +58,25 @@ pub(super) fn votes(board: &Board<'_>, node: NodeId) -> Option<(usize, usize)> {
     let reign = reigns(input).filter(|reign| reign.node == node).last()?;
     let is_outdated = input.trace().spans().any(|span| span.from > reign.from)
         || log(input, node).iter().any(|entry| entry.term == term);
-    // A leader stops counting at the quorum, but the later votes are seen to arrive.
+    // A leader stops counting at the quorum, but the learner sees the later votes arrive.
     (!is_outdated).then(|| (total.min(1 + answers(board, node, GRANTS)), total))
 }
 
-/// Whether nobody has won a server's term.
+/// Returns whether the election for a server's current term has no winner yet.
 fn is_open(board: &Board<'_>, node: NodeId) -> bool {
     reigns(board.input).all(|reign| reign.number != term(board, node))
 }
 
-/// Whom a follower has voted for, while that election is open.
+/// Returns the name of the candidate that a follower voted for, while that election has no winner.
 pub(super) fn choice<'a>(board: &Board<'a>, card: &NodeCard) -> Option<&'a str> {
     let is_shown = board.shows("votes") && role(board, card) == Some("follower") && is_open(board, card.node);
     board.value(card.node, "vote for").filter(|_| is_shown).map(|name| name.text.as_str())
 }
 
-/// Says in the middle that the newest term has several candidates, no winner, and only refusals under way.
-/// The free cluster says there too that two servers lead.
+/// Draws a "split vote" tag in the centre if the newest term has several candidates, no winner, and no vote
+/// requests or grants in flight.
+///
+/// When whole logs are shown, a tag there also reports two simultaneous leaders.
 pub(super) fn verdict(board: &mut Board<'_>, servers: &[&NodeCard]) {
     let (input, trace) = (board.input, board.input.trace());
     let newest = servers.iter().filter_map(|card| term(board, card.node)).max();

@@ -1,4 +1,5 @@
-//! Where a resting chip lies: on its own pipe, clear of texts, nodes and other chips. Or else it names its sender.
+//! Positions a stationary message chip on its own link, clear of text, nodes and other chips. A chip that
+//! does not fit there is labelled with its sender.
 
 use lightcone_engine::base::NodeId;
 use lightcone_words::say;
@@ -10,38 +11,40 @@ use crate::instruments::Rect;
 use crate::network::large::Pipe;
 use crate::shape::{Font, Point};
 
-/// A chip is tried at so many places to each side of the wanted one, both along its pipe and across it.
+/// Number of candidate positions on each side of a chip's preferred position, both along and across its link.
 const STEPS: i32 = 28;
-/// The number of straight pieces that stand for a bowed pipe.
+/// Number of straight segments that approximate a curved link.
 const PIECES: u32 = 12;
 
-// Costs, in radii of distance from the wanted place.
+// Penalties, expressed as a distance from the preferred position in disc radii.
 const SMALLER_FONT: f64 = 2.0;
 const TOUCHES_OTHER_PIPE: f64 = 1.6;
 const NAMED: f64 = 12.0;
 const OUT_OF_ORDER: f64 = 20.0;
 const COVERS: f64 = 40.0;
 
-/// The place that a chip would take in an empty picture.
+/// The preferred position of a message chip, ignoring obstacles.
 #[derive(Clone, Copy)]
 pub(super) struct Wanted {
-    /// The share of its pipe, from the sender.
+    /// The distance from the sender, as a fraction of the link's length.
     pub share: f64,
-    /// In pixels above the pipe's middle line.
+    /// The distance above the link's centre line, in pixels.
     pub above: f64,
 }
 
-/// What a picture holds so far.
+/// The occupied areas of a picture, used to position stationary message chips.
 pub(super) struct Parking {
-    /// Texts and chips, which must stay clear.
+    /// The areas of text and chips, which must not be covered.
     taken: Vec<Rect>,
-    /// Chips that have stopped on their detours. Other detours ignore them, as they did in motion.
+    /// The areas of chips that stopped part-way along a detour. Other detours ignore them, as they do while
+    /// the chips move.
     stopped: Vec<Rect>,
-    /// Discs, tags and walls, whose edges a chip may cover for want of room.
+    /// The areas of discs, tags and barriers, which a chip may partly cover if space is short.
     avoided: Vec<Rect>,
-    /// The ends and the middle line of each pipe.
+    /// The end nodes and the centre line of each link.
     lines: Vec<([NodeId; 2], Vec<Point>)>,
-    /// Sender and receiver of each chip, with the share that it wanted and the one that it got.
+    /// For each placed chip: its sender and receiver, and its preferred and actual positions as fractions of
+    /// the link.
     parked: Vec<((NodeId, NodeId), f64, f64)>,
 }
 
@@ -67,14 +70,15 @@ impl Parking {
         Self { taken: board.pen.written().collect(), stopped: Vec::new(), avoided, lines, parked: Vec::new() }
     }
 
-    /// What a chip on this pipe must not cover.
+    /// Returns the areas that a chip on the link `pipe` must not cover.
     pub(super) fn obstacles(&self, board: &Board<'_>, pipe: &Pipe) -> Vec<Rect> {
         let others = board.cards().into_iter().filter(|it| ![pipe.nodes.0, pipe.nodes.1].contains(&it.node));
         let discs = others.flat_map(|it| detour::disc(board.beside(it.node, 0.0, 0.0), 1.08 * board.radius));
         discs.chain(self.taken.iter().copied()).collect()
     }
 
-    /// Leaves a chip where it is, if that is on its pipe and covers nothing. Returns whether it is.
+    /// Reserves a chip's current position if it is on its link and covers nothing. Returns whether it was
+    /// reserved.
     pub(super) fn stop(&mut self, pipe: &Pipe, chip: &Chip) -> bool {
         let area = Rect::around(chip.at, chip.extent());
         let is_free = !self.taken.iter().chain(&self.stopped).any(|other| other.overlaps(area));
@@ -83,7 +87,8 @@ impl Parking {
         stays
     }
 
-    /// The chip at its best place, with its share of the pipe.
+    /// Finds and reserves the best position for a chip. Returns the placed chip and its position as a
+    /// fraction of the link.
     pub(super) fn park(
         &mut self,
         board: &Board<'_>,
@@ -97,10 +102,10 @@ impl Parking {
         let mut named = small.clone();
         let from = board.input.trace().shown_name(pipe.nodes.0);
         named.cargo.text = say!("protocol.sent-by", from, what = chip.cargo.text);
-        // The place of a message under way tells how far it has come.
+        // An in-flight message's position shows its progress, so sliding it along the link costs more.
         let slide = pipe.length() / radius * if chip.state == State::Arrived { 0.6 } else { 1.5 };
         let end = if wanted.share < 0.5 && board.blocks(pipe.nodes.0, pipe.nodes.1) { 0.5 } else { 1.0 };
-        // The nearest first, so that most others are ruled out by their distance alone.
+        // Try the nearest positions first, so that most others are ruled out by distance alone.
         let steps =
             || (0..=STEPS).flat_map(|nth| [nth, -nth]).skip(1).map(|nth| f64::from(nth) / f64::from(STEPS));
         let mut best = (f64::INFINITY, chip.clone(), wanted.share);
@@ -141,10 +146,12 @@ impl Parking {
         (chip, share)
     }
 
-    /// Whether a box belongs to this pipe by a margin in pixels, and whether it touches another.
+    /// Returns two flags: whether `area` clearly belongs to the link `pipe`, by `margin` pixels, and whether
+    /// it touches another link.
     fn lies(&self, pipe: &Pipe, area: Rect, margin: f64) -> (bool, bool) {
         let at = area.middle();
-        // For its own pipe and for the others: the least distance from the box's middle, and from its edge.
+        // For the chip's own link and for the others: the minimum distance from the box's centre and from its
+        // edge.
         let (mut own, mut other) = ((f64::INFINITY, f64::INFINITY), (f64::INFINITY, f64::INFINITY));
         for (ends, line) in &self.lines {
             let is_own = ends.contains(&pipe.nodes.0) && ends.contains(&pipe.nodes.1);
@@ -159,7 +166,7 @@ impl Parking {
     }
 }
 
-/// The point of a straight piece that is nearest to another.
+/// Returns the point on the segment between `from` and `to` that is closest to `at`.
 fn nearest(from: Point, to: Point, at: Point) -> Point {
     let way = from.direction(to);
     let far = ((at.x - from.x) * way.x + (at.y - from.y) * way.y).max(0.0).min(from.distance(to));

@@ -1,4 +1,5 @@
-//! A pass of satellites in `cluster`: Antarctica below them, the time that is left, and one wall for a partition.
+//! Draws a satellite pass in the `cluster` instrument: Antarctica in the background, the remaining time, and
+//! a single barrier for a partition.
 
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::SpanKind;
@@ -12,10 +13,10 @@ use crate::shape::{Anchor, Point, Style};
 use crate::theme::{Colour, Tone};
 use crate::words;
 
-/// How far from the South Pole the picture reaches, in degrees.
+/// Radius of the map around the South Pole, in degrees of latitude.
 const REACH: f64 = 28.0;
 
-/// Antarctica as it is seen from above the pole.
+/// Draws Antarctica as seen from above the pole.
 pub(super) fn ground(board: &mut Board<'_>) {
     let view = board.input.view;
     let (middle, radius) =
@@ -27,13 +28,14 @@ pub(super) fn ground(board: &mut Board<'_>) {
     board.pen.class("earth");
     board.pen.circle(middle, radius, Style::fill(Tone::Stage(Colour::Sea)));
     for ring in coasts::rings().filter(|ring| ring.iter().all(|at| at.y + 90.0 < REACH)) {
-        // A flat map's coast goes down to the pole to close its ring.
+        // The coastline data is for a flat map, and closes its polygon through the pole.
         let points = ring.iter().filter(|at| at.y > -90.0).map(project).collect();
         board.pen.path(points, Style::fill(Tone::Stage(Colour::Land)));
     }
 }
 
-/// The ends of a wall that parts a ring in two, if a partition does.
+/// Returns the endpoints of a barrier across the ring of nodes, if a single partition splits the ring into
+/// two arcs.
 pub(super) fn divide(board: &Board<'_>) -> Option<(Point, Point)> {
     let mut lasting = board.input.trace().spans().filter(|span| span.to.is_none());
     let (span, count) = (lasting.next()?, board.seats.len());
@@ -48,7 +50,8 @@ pub(super) fn divide(board: &Board<'_>) -> Option<(Point, Point)> {
     Some((from.toward(to, -more), to.toward(from, -more)))
 }
 
-/// A bar in the corner that drains until the pass ends. It turns red then if nobody has taken over.
+/// Draws a countdown bar for the satellite pass. The bar turns red if the pass ends before a new leader has
+/// taken over.
 pub(super) fn window(board: &mut Board<'_>, end: Duration) {
     let (input, font) = (board.input, board.font());
     let left = end.0.saturating_sub(input.now().0);

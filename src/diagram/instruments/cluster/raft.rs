@@ -1,4 +1,4 @@
-//! Raft in `cluster`: crowns, messages, and clients who wait for their answers.
+//! Raft in the `cluster` instrument: servers, leaders' crowns, messages, and clients waiting for replies.
 
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{EntryState, Item, NodeCard, NodeStatus, NoteKind};
@@ -16,18 +16,20 @@ use crate::shape::Point;
 use crate::stage::widgets;
 use crate::theme::{Colour, Tone};
 
-/// The height of the row of all leaders so far, in pixels.
+/// Height of the row that lists all leaders so far, in pixels.
 const LEADERS: f64 = 48.0;
-/// More refusals than this are drawn as dots, and so are those that cross requests for votes in a ring.
+/// Maximum number of refusal messages drawn with labels; more are drawn as dots. A ring also uses dots while
+/// vote requests are in flight.
 const MAX_REFUSALS: usize = 6;
 
-/// The first so many nodes are servers. With `pass_ends` they are over Antarctica until then.
+/// Draws a Raft cluster whose first `count` nodes are servers. With `pass_ends`, they are satellites that are
+/// over Antarctica until that time.
 pub(super) fn draw(input: &Input<'_>, count: usize, pass_ends: Option<Duration>) -> Instrument {
     let has_leaders = input.spec.option("leaders") == Some("shown");
     let room = (input.view.width, input.view.height - if has_leaders { LEADERS } else { 0.0 });
     let clients = input.cards.iter().filter(|card| input.row(card.node, "wrote").is_some()).count();
     let has_logs = input.row(NodeId(0), "log").is_some();
-    // Three without logs are seated as for whole logs, in a ring, so that they keep their sides as servers are added.
+    // Three servers without logs use the ring layout, so that they keep their sides when servers are added.
     let is_bare_trio = count == 3 && !has_logs;
     let seats = Seats::new(count, clients, room, is_whole(input) || is_bare_trio);
     let mut board = Board::new(input, seats.points.clone(), seats.radius);
@@ -36,12 +38,12 @@ pub(super) fn draw(input: &Input<'_>, count: usize, pass_ends: Option<Duration>)
         pass::ground(&mut board);
         pass::window(&mut board, end);
     }
-    // In a ring, the walls of single links would lie on healthy ones.
+    // In a ring, per-link barriers would overlap healthy links.
     let divide = pass::divide(&board).filter(|_| seats.is_ring && !has_logs);
     board.has_wall = divide.is_some();
     let (servers, clients): (Vec<_>, Vec<_>) =
         board.cards().into_iter().partition(|card| card.node.index() < count);
-    // Among many pipes, those of a crashed server would hide the ones that matter.
+    // With many links, those of a crashed server would hide the ones that matter.
     let linked: Vec<_> =
         servers.iter().copied().filter(|card| count <= 3 || card.status != NodeStatus::Down).collect();
     let mut links = Vec::new();
@@ -49,7 +51,7 @@ pub(super) fn draw(input: &Input<'_>, count: usize, pass_ends: Option<Duration>)
         let own = clients.iter().filter(|client| contact(input, client.node) == Some(server.node));
         links.extend(linked[nth + 1..].iter().chain(own).map(|other| (*server, *other)));
     }
-    // Where pipes cross, none may cover a wall.
+    // Draw cut links last, so that no crossing link covers a barrier.
     links.sort_by_key(|(one, other)| seats.is_ring && board.is_cut(one.node, other.node));
     links.into_iter().for_each(|(one, other)| board.pipe(one, other));
     if let Some((from, to)) = divide {
@@ -69,7 +71,8 @@ pub(super) fn draw(input: &Input<'_>, count: usize, pass_ends: Option<Duration>)
         board.breaches();
     }
     let (mut flights, trace) = (traffic::flights(input), input.trace());
-    // Of all that runs into a cut, only an entry's first copy is worth the room, and in a ring a hopeless candidacy.
+    // Of the messages sent into a cut link, show only an entry's first transmission and, in a ring, vote
+    // requests that cannot win.
     flights.retain(|flight| {
         let (from, label) =
             (flight.name.from, trace.sent(flight.message).map_or("", |it| trace.label_word(it)));
@@ -82,11 +85,11 @@ pub(super) fn draw(input: &Input<'_>, count: usize, pass_ends: Option<Duration>)
     let label = |flight: &traffic::Flight| trace.sent(flight.message).map_or("", |it| trace.label_word(it));
     let are_dots = flights.iter().filter(|it| is_refusal(label(it))).count() > MAX_REFUSALS
         || seats.is_ring && flights.iter().any(|it| !it.is_lost && ASKS.contains(&label(it)));
-    // Dots pass beneath the chips.
+    // Draw dots first, so that they pass beneath the chips.
     flights.sort_by_key(|it| !(are_dots && is_refusal(label(it))));
     traffic::draw(&mut board, &flights, |label, chip| match chip.text.as_str() {
         _ if are_dots && is_refusal(label) => Cargo::plain("", Packing::Reply, Tone::Ink),
-        // No-ops before the first write are left out.
+        // No-op entries before the first write are shown as heartbeats.
         "no-op" if !has_writes && !is_whole(input) => look(label, &Item::new("heartbeat"), seats.is_ring),
         _ => look(label, chip, seats.is_ring),
     });
@@ -111,19 +114,20 @@ fn look(label: &str, chip: &Item, is_brief: bool) -> Cargo {
         "ack" | "kept" => reply(say!("protocol.have-it"), own),
         "alive" => reply("", Tone::Stage(Colour::Pink)),
         "done" => reply(say!("protocol.done"), GOOD),
-        // A write has no term, and so no colour, until a leader takes it.
+        // A write has no term, and so no colour, until a leader accepts it.
         "write" => request(chip.text.trim_start_matches(label).trim(), Tone::Lane),
         _ if chip.text == "heartbeat" || label == "beat" => request("", Tone::Stage(Colour::Pink)),
         _ => request(&chip.text, own),
     }
 }
 
-/// The server to which a client turns.
+/// Returns the server that a client believes to be the leader.
 fn contact(input: &Input<'_>, client: NodeId) -> Option<NodeId> {
     Some(NodeId(input.engine?.memory(client)?.get("leader")?.as_u64()?.try_into().ok()?))
 }
 
-/// A server's disc; one that is shown without peers has nobody to lead. Returns its state in words.
+/// Draws a server and returns a text description of its state. A server shown without peers gets no crown or
+/// votes.
 fn server(board: &mut Board<'_>, card: &NodeCard, has_peers: bool, side: Side) -> Vec<String> {
     let (node, led) = (card.node, led_term(board.input, card.node));
     let term = election::term(board, node).filter(|_| board.shows("term"));
@@ -144,7 +148,7 @@ fn server(board: &mut Board<'_>, card: &NodeCard, has_peers: bool, side: Side) -
     }
     if let Some(votes) = election::votes(board, node).filter(|_| has_peers) {
         let against = if role == "candidate" { election::answers(board, node, REFUSES) } else { 0 };
-        // Where a log would stand, if there is none.
+        // If there is no log, draw the votes where the log would be.
         let at = match board.input.row(node, "log") {
             Some(_) => Some(board.beside(node, 0.0, 0.1)),
             None => (!board.shows("log")).then(|| shelf::middle(board, node, side, 2.0, 0.6)),
@@ -159,7 +163,7 @@ fn server(board: &mut Board<'_>, card: &NodeCard, has_peers: bool, side: Side) -
     [role].into_iter().chain(term.map(|term| say!("protocol.term", term))).collect()
 }
 
-/// A client, with what has become of its last write.
+/// Draws a client with the outcome of its last write.
 fn client(board: &mut Board<'_>, card: &NodeCard) {
     let (input, node) = (board.input, card.node);
     let write = input.trace().notes().rfind(|note| note.node == node && note.kind == NoteKind::Write);
@@ -189,7 +193,7 @@ fn client(board: &mut Board<'_>, card: &NodeCard) {
     board.describe(card, state.as_slice(), if state.is_some() { -1.1 } else { 1.2 });
 }
 
-/// All leaders so far in a row, or the last ones that fit.
+/// Draws a row of all leaders so far, or of the most recent ones that fit.
 fn leaders(board: &mut Board<'_>) {
     let (input, font) = (board.input, board.small());
     let (all, pitch): (Vec<_>, _) = (reigns(input).collect(), 4.4 * font.size());

@@ -1,15 +1,16 @@
-//! Where Raft's servers, their logs and their clients stand.
+//! Positions Raft's servers, their logs and their clients.
 
 use crate::shape::Point;
 
-/// The width and height of a log's cell, those in a whole log, and the gap between two, in radii.
+/// Width and height of a log entry's cell, in disc radii. Whole logs use `SMALL_CELL`, and `GAP` separates
+/// the cells.
 const CELL: (f64, f64) = (1.55, 0.9);
 const SMALL_CELL: (f64, f64) = (1.22, 0.85);
 pub(super) const GAP: f64 = 0.1;
-/// How many of the last indices are drawn, unless the logs are whole.
+/// Number of trailing log entries drawn, unless whole logs are shown.
 const CELLS: usize = 2;
 
-/// Where a log stands beside its server.
+/// The side of a server on which its log is drawn.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Side {
     Left,
@@ -18,11 +19,11 @@ pub(super) enum Side {
 }
 
 pub(super) struct Seats {
-    /// The servers, and then the clients.
+    /// The centres of the servers, followed by those of the clients.
     pub points: Vec<Point>,
     pub radius: f64,
     pub sides: Vec<Side>,
-    /// The size of a cell in radii, and how many a log has room for.
+    /// The size of a log entry's cell, in disc radii. `cells` is the number of cells that fit in a log.
     pub cell: (f64, f64),
     pub cells: usize,
     pub is_ring: bool,
@@ -39,7 +40,8 @@ impl Seats {
         seats
     }
 
-    /// Clients on the left, the first server in the middle, and the other two on the right.
+    /// Lays out three servers for a wide picture: clients on the left, the first server in the middle, and
+    /// the other two on the right.
     fn wide(clients: usize, width: f64, height: f64) -> Self {
         let radius = (width / 16.0).min(height / 7.8).min(76.0);
         let used = width.min(19.0 * radius);
@@ -52,7 +54,8 @@ impl Seats {
         Self::triangle(points, radius, [Side::Below, Side::Right, Side::Right])
     }
 
-    /// The first server on top, the other two below it, and clients on the left.
+    /// Lays out three servers for a narrow picture: the first on top, the other two below it, and clients on
+    /// the left.
     fn upright(clients: usize, width: f64, height: f64) -> Self {
         let radius = (width / 11.0).min(height / 9.0);
         let spare = (height - 11.0 * radius).max(0.0) / 2.0;
@@ -67,11 +70,13 @@ impl Seats {
         Self::triangle(points, radius, [Side::Right, Side::Below, Side::Below])
     }
 
-    /// The first server on top, and the others down both sides. The logs point outwards, which keeps the middle free.
+    /// Lays out the nodes in a ring with the first server on top. The logs point outwards, which keeps the
+    /// centre free.
     fn ring(servers: usize, clients: usize, (width, height): (f64, f64), is_whole: bool) -> Self {
         let (count, is_wide) = (servers + clients, is_wide(width, height));
         let (cell, cells) = if is_whole { (SMALL_CELL, if is_wide { 4 } else { 3 }) } else { (CELL, CELLS) };
-        // All in radii: the room beside and below the ring, and the least drops to its first level and to each further one.
+        // In disc radii: the space beside and below the ring, and the minimum vertical distance to its first
+        // level and between later levels.
         let pitch = cell.0 + GAP;
         let (side, bottom, first, further) =
             if is_wide { (1.45 + pitch * cells as f64, 1.9, 3.0, 3.5) } else { (1.3, 3.4, 2.8, 4.6) };

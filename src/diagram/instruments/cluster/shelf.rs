@@ -1,4 +1,5 @@
-//! What stands beside a server in `cluster`: its log or the commands that it has confirmed, and the count that matters now.
+//! Draws the state beside a server in the `cluster` instrument: its log or confirmed commands, and the most
+//! relevant count, such as its votes.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{EntryState, LogEntry, NodeCard, NodeStatus, Widget};
@@ -12,12 +13,13 @@ use crate::shape::{Font, Point, Style};
 use crate::stage::widgets;
 use crate::theme::Tone;
 
-/// So many earlier entries of a whole log share the room of one cell, as stripes.
+/// Maximum number of older log entries drawn as thin stripes in the space of one cell.
 const STRIPES: usize = 10;
-/// Confirmed commands stand in two rows of so many squares, so many radii apart.
+/// Number of squares in each of the two rows of confirmed commands. `SQUARE` is their spacing in disc radii.
 const SQUARES: usize = 7;
 const SQUARE: f64 = 0.48;
-/// The labels of a command that a store's leader confirms, and of those that it takes back.
+/// The label of the event in which a store's leader confirms a command. `UNDOES` labels the event that undoes
+/// commands.
 const CONFIRMS: &str = "order";
 const UNDOES: &str = "orders undone";
 
@@ -28,17 +30,18 @@ pub(super) fn log<'a>(input: &'a Input<'_>, node: NodeId) -> &'a [LogEntry] {
     }
 }
 
-/// Whether a command is a write, and not a new leader's no-op.
+/// Returns whether a log command is a write rather than a new leader's no-op.
 pub(super) fn is_write(command: &str) -> bool {
     command.contains('=')
 }
 
-/// Whether the logs are shown from their first index on. Otherwise they show their ends, from the first write on.
+/// Returns whether logs are shown from their first index. Otherwise only their last entries are shown,
+/// starting no earlier than the first write.
 pub(super) fn is_whole(input: &Input<'_>) -> bool {
     input.spec.option("logs") == Some("whole")
 }
 
-/// How many servers one reaches, itself included.
+/// Returns the number of servers that `node` can reach, including itself.
 pub(super) fn reached(board: &Board<'_>, node: NodeId, servers: &[&NodeCard]) -> usize {
     let is_reached = |other: &&&NodeCard| {
         other.node == node || other.status != NodeStatus::Down && !board.is_cut(node, other.node)
@@ -46,7 +49,8 @@ pub(super) fn reached(board: &Board<'_>, node: NodeId, servers: &[&NodeCard]) ->
     servers.iter().filter(is_reached).count()
 }
 
-/// The middle of something so many radii wide on a side of a server, and so many radii lower.
+/// Returns the centre of an element on the given side of a server. Its `width` and downward shift `lower` are
+/// in disc radii.
 pub(super) fn middle(board: &Board<'_>, node: NodeId, side: Side, width: f64, lower: f64) -> Point {
     let (x, y) = match side {
         Side::Left => (-1.35 - width / 2.0, 0.0),
@@ -54,11 +58,11 @@ pub(super) fn middle(board: &Board<'_>, node: NodeId, side: Side, width: f64, lo
         Side::Below => (0.0, 1.97),
     };
     let (at, view) = (board.beside(node, x, y + lower), board.input.view);
-    // Cells move into the picture together, so that none covers another.
+    // Shift all cells into the picture together, so that they do not overlap.
     Point::new(at.inside((width * board.radius, 0.0), (view.width, view.height)).x, at.y)
 }
 
-/// Draws a server's shelf. Returns the same in words.
+/// Draws the log or commands and the count beside a server, and returns them as text.
 pub(super) fn draw(
     board: &mut Board<'_>,
     card: &NodeCard,
@@ -86,15 +90,15 @@ pub(super) fn draw(
             && board.font().width(&text) > SQUARE * SQUARES as f64 * board.radius;
         let font = if is_long { board.small() } else { board.font() };
         board.pen.class("cluster-count");
-        // An overwritten entry has the place below a log.
+        // An overwritten entry occupies the space below the log.
         if !(seats.is_ring && is_struck && lower > 0.0) {
             let mut at = middle(board, node, side, font.width(&text) / board.radius, lower);
-            // A leader counts the copies of its last entry.
+            // A leader's count refers to its last entry, so align the two.
             if let Some(end) = end.filter(|_| led_term(board.input, node).is_some()) {
                 at.x = at.x.max(end - font.width(&text) / 2.0);
             }
             if seats.is_ring && matches!(side, Side::Below) {
-                // Pipes pass behind it.
+                // Links pass behind the text, so add a backing plate.
                 let plate = Rect::around(
                     board.inside(at, font.extent(&text)),
                     (font.width(&text) + 4.0, font.size() + 2.0),
@@ -108,7 +112,8 @@ pub(super) fn draw(
     states
 }
 
-/// The count that matters at a server now: its votes or its vote, the copies of its last entry, or how few it reaches.
+/// Returns the text and colour of a server's most relevant status: votes received or cast, replicas of its
+/// last entry, or how few servers it can reach.
 fn count(board: &Board<'_>, card: &NodeCard, servers: &[&NodeCard]) -> Option<(String, Tone)> {
     // Only a leader has this tally. It counts acknowledgements, which lag behind the copies in the picture.
     let (node, (acknowledged, total)) = (card.node, board.tally(card.node, "copies"));
@@ -129,7 +134,7 @@ fn count(board: &Board<'_>, card: &NodeCard, servers: &[&NodeCard]) -> Option<(S
     match election::votes(board, node) {
         _ if servers.len() < total => None,
         _ if is_stranded && !is_pending => Some((say!("protocol.reaches", reached, total), Tone::Lost)),
-        // Below a log they would read as votes for an entry.
+        // Below a log, election votes would be misread as votes for an entry.
         Some(_) if !is_whole(board.input) && servers.iter().any(|server| last(server.node).is_some()) => None,
         Some((votes, total)) if is_pre_vote => Some((say!("protocol.pre-votes", votes, total), tone(votes))),
         Some((votes, total)) => Some((say!("logs.votes", votes, total), tone(votes))),
@@ -143,7 +148,8 @@ fn count(board: &Board<'_>, card: &NodeCard, servers: &[&NodeCard]) -> Option<(S
     }
 }
 
-/// A server's log, with each overwritten entry below its index. Returns its right edge, if any log has something to show.
+/// Draws a server's log, with each overwritten entry below its index. Returns the log's right edge, or `None`
+/// if no server has entries to show.
 fn cells(board: &mut Board<'_>, card: &NodeCard, servers: &[&NodeCard], seats: &Seats) -> Option<f64> {
     let (input, node, radius) = (board.input, card.node, board.radius);
     let entries = || servers.iter().flat_map(|server| LogEntry::placed(log(input, server.node)));
@@ -206,7 +212,8 @@ fn cells(board: &mut Board<'_>, card: &NodeCard, servers: &[&NodeCard], seats: &
     Some(cell(length - 1, 0.0).right())
 }
 
-/// Where there is no log: a square for each of the last commands that a server has confirmed, crossed out once it is undone.
+/// Draws a square for each recent command that a server without a log has confirmed, crossing out undone
+/// ones. Returns a summary and its colour.
 fn confirmed(board: &mut Board<'_>, node: NodeId, side: Side) -> Option<(String, Tone)> {
     let (input, trace, radius) = (board.input, board.input.trace(), board.radius);
     input.row(node, "command").filter(|_| board.shows("log"))?;

@@ -1,4 +1,4 @@
-//! Paints the drawings of `drawings.txt`.
+//! Paints the illustrations defined in `drawings.txt`.
 
 use crate::instruments::pen::Pen;
 use crate::shape::{Figure, Point, Style};
@@ -6,7 +6,8 @@ use crate::stage::icons::{arc, rounded};
 use crate::theme::{Colour, Tone};
 
 const DRAWINGS: &str = include_str!("drawings.txt");
-/// In the units of the drawings: the side of a thing, and the radius of a node.
+/// Side length of a small object's illustration, in the units of `drawings.txt`. `RADIUS` is a node's radius
+/// in those units.
 pub(super) const THING: f64 = 50.0;
 pub(super) const RADIUS: f64 = 40.0;
 
@@ -34,7 +35,8 @@ pub(super) fn find(name: &str) -> Option<&'static str> {
     names().find(|own| *own == name)
 }
 
-/// Paints a drawing round a point, after an empty figure of its name. A negative scale mirrors it.
+/// Paints the illustration `name` centred on `at`, preceded by an empty figure that records its name. A
+/// negative `scale` mirrors it.
 pub(super) fn draw(pen: &mut Pen, name: &'static str, at: Point, scale: f64, tone: Option<Tone>) {
     pen.figure(Figure::new("drawing", name, tone.unwrap_or(Tone::Ink)));
     pen.class("drawing-part");

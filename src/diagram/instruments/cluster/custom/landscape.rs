@@ -1,4 +1,4 @@
-//! Hills under the nodes, by night or at dawn.
+//! Draws a background of hills behind the nodes, at night or at dawn.
 
 use super::drawings::{self, RADIUS, THING};
 use super::things;
@@ -6,10 +6,11 @@ use crate::instruments::cluster::board::Board;
 use crate::shape::{Point, Rect, Style};
 use crate::theme::{Colour, Tone};
 
-/// The radius of the corners, in pixels.
+/// Corner radius of the background, in pixels.
 const ROUND: f64 = 12.0;
 const STARS: u32 = 46;
-/// Each tree's place, as shares of the width and of the way from the ridge to the foot.
+/// The position of each tree, as fractions of the width and of the distance from the ridge to the bottom
+/// edge.
 const TREES: [(f64, f64); 6] =
     [(0.04, 0.04), (0.09, 0.0), (0.14, 0.05), (0.87, 0.02), (0.92, 0.07), (0.96, 0.01)];
 
@@ -17,7 +18,7 @@ fn fill(colour: Colour) -> Style {
     Style::fill(Tone::Stage(colour))
 }
 
-/// Fills the picture down to a height. The ground rises to the uppermost node.
+/// Draws the landscape over the top `height` pixels of the picture. The hill rises to the highest node.
 pub(super) fn draw(board: &mut Board<'_>, height: f64, is_night: bool) {
     let (area, radius) = (Rect::new(5.0, 2.0, board.input.view.width - 10.0, height - 4.0), board.radius);
     let levels = || board.amid.iter().map(|node| board.seats[node.index()].y);

@@ -1,4 +1,5 @@
-//! Where the nodes of a lesson's `seats` stand, and their rows. It depends on no text, so nothing moves during a run.
+//! Positions the nodes listed in a lesson's `seats` option, and their state rows. The layout does not depend
+//! on any text, so nothing moves during a run.
 
 use std::f64::consts::TAU;
 
@@ -7,16 +8,17 @@ use lightcone_engine::base::NodeId;
 use crate::instruments::NARROW;
 use crate::shape::Point;
 
-/// The largest radius, in pixels.
+/// Maximum radius of a node's disc, in pixels.
 const MAX_RADIUS: f64 = 72.0;
-/// In radii: the height of a row, and the width of the rows beside a node.
+/// Height of a state row, in disc radii. `BESIDE` is the width of the rows beside a node.
 pub(super) const ROW: f64 = 0.8;
 const BESIDE: f64 = 4.6;
-/// In radii: what a node takes above its middle with its tag, and below it.
+/// Space that a node and its tag need above the node's centre, in disc radii. `BELOW` is the space below the
+/// centre.
 const ABOVE: f64 = 1.75;
 const BELOW: f64 = 1.4;
 
-/// Where a node's rows stand.
+/// The side of a node on which its state rows are drawn.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Side {
     Left,
@@ -26,18 +28,18 @@ pub(super) enum Side {
 }
 
 pub(super) struct Layout {
-    /// By node.
+    /// The centre of each disc, indexed by node.
     pub points: Vec<Point>,
     pub sides: Vec<Side>,
     pub radius: f64,
-    /// The greatest width of a row below a node, in pixels.
+    /// The maximum width of a state row below a node, in pixels.
     pub width_below: f64,
 }
 
-/// A layout whose points and sides are in the order of the seats.
+/// A layout whose points and sides are in the order of the `seats` option, rather than indexed by node.
 type Plan = Layout;
 
-/// The middles of so many evenly spaced things between two ends, at most `pitch` apart.
+/// Returns `count` evenly spaced positions, at most `pitch` apart and centred between `from` and `to`.
 fn spread(count: usize, (from, to): (f64, f64), pitch: f64) -> impl Iterator<Item = f64> {
     let gaps = count.saturating_sub(1) as f64;
     let pitch = pitch.min((to - from) / gaps.max(1.0));
@@ -45,8 +47,10 @@ fn spread(count: usize, (from, to): (f64, f64), pitch: f64) -> impl Iterator<Ite
 }
 
 impl Layout {
-    /// Seats groups among so many nodes, each with so many rows, in whichever way makes them largest.
-    /// With `is_level`, groups always stand side by side.
+    /// Arranges groups of nodes, preferring the arrangement that makes the discs largest.
+    ///
+    /// `nodes` is the total number of nodes and `rows` the number of state rows per node. With `is_level`,
+    /// the groups are always side by side.
     pub(super) fn new(
         groups: &[Vec<NodeId>],
         nodes: usize,
@@ -71,11 +75,11 @@ impl Layout {
 
 fn straight(sizes: &[usize], rows: f64, size: (f64, f64)) -> Plan {
     let (across, down) = (across(sizes, rows, size), down(sizes, rows, size));
-    // A wide stage changes its height between a beat and its step, which must not turn the picture.
+    // A wide stage changes height between a beat and its step, and that must not change the orientation.
     if size.0 >= NARROW.max(size.1) || 1.15 * across.radius >= down.radius { across } else { down }
 }
 
-/// Groups as columns. The rows of an outer column with several nodes stand outside.
+/// Arranges the groups as columns. An outer column with several nodes has their state rows on its outer side.
 fn across(sizes: &[usize], rows: f64, (width, height): (f64, f64)) -> Plan {
     let last = sizes.len() - 1;
     let side = |place: usize| match place {
@@ -95,7 +99,7 @@ fn across(sizes: &[usize], rows: f64, (width, height): (f64, f64)) -> Plan {
     let (mut points, mut sides) = (Vec::new(), Vec::new());
     for (place, x) in columns.iter().enumerate() {
         let ends = (ABOVE * radius, height - below(place) * radius);
-        // Single nodes stand level with the middle of the others, as far as their rows allow.
+        // Align single nodes with the centre of the other columns, as far as their rows allow.
         let level = if sizes.iter().any(|size| *size > 1) { height / 2.0 } else { (ends.0 + ends.1) / 2.0 };
         let y = |y: f64| if sizes[place] == 1 { level.min(ends.1) } else { y };
         points.extend(spread(sizes[place], ends, 6.0 * radius).map(|own| Point::new(*x, y(own))));
@@ -105,7 +109,7 @@ fn across(sizes: &[usize], rows: f64, (width, height): (f64, f64)) -> Plan {
     Plan { points, sides, radius, width_below: (0.95 * pitch).min(7.0 * radius) }
 }
 
-/// Groups as rows from the top. The rows of a single node stand to its right.
+/// Arranges the groups from top to bottom. A node that is alone in its group has its state rows on its right.
 fn down(sizes: &[usize], rows: f64, (width, height): (f64, f64)) -> Plan {
     let (last, most) = (sizes.len() - 1, sizes.iter().copied().max().unwrap_or(1) as f64);
     let below = |place: usize| if sizes[place] == 1 { BELOW.max(rows / 2.0) } else { BELOW + rows };
@@ -125,12 +129,13 @@ fn down(sizes: &[usize], rows: f64, (width, height): (f64, f64)) -> Plan {
     Plan { points, sides, radius, width_below: width / most - 6.0 }
 }
 
-/// A ring that begins at the top. The rows stand outside it where the picture is wide enough.
+/// Arranges the nodes in a ring, starting at the top. State rows go outside the ring if the picture is wide
+/// enough.
 fn ring(count: usize, rows: f64, (width, height): (f64, f64)) -> Plan {
     // A triangle needs its width for the messages on its base.
     let is_wide = width > 1.3 * height && rows > if count == 3 { ROW } else { 0.0 };
     let (margin, below) = if is_wide { (1.3 + BESIDE, BELOW) } else { (1.7, BELOW + rows) };
-    // A narrow picture has little room beside the top node, so a single row stands above it.
+    // A narrow picture has little space beside the top node, so a single row goes above it.
     let is_above = width <= 1.3 * height && rows == ROW;
     let above = ABOVE + if is_above { ROW } else { 0.0 };
     let turns = || (0..count).map(|nth| libm::sincos(TAU * nth as f64 / count as f64));

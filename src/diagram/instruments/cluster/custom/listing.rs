@@ -1,4 +1,4 @@
-//! Rows that hold lines of code, as a listing with each line's state at its end.
+//! Draws card rows that hold lines of code as a listing, with each line's status at its end.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::Item;
@@ -8,10 +8,11 @@ use crate::instruments::cluster::board::{Board, Paint};
 use crate::shape::{Anchor, Font, Point, Rect, Style};
 use crate::theme::Tone;
 
-/// The width of a listing, in sizes of its font.
+/// Width of a code listing, in multiples of its font size.
 const WIDTH: f64 = 16.0;
 
-/// A line's number ends the name of its row, and its state follows its last bracket.
+/// Draws a node's code listing. Each line's number is taken from the end of its row's name, and its status is
+/// the text after the last closing parenthesis.
 pub(super) fn draw(board: &mut Board<'_>, node: NodeId, room: Rect) {
     let input = board.input;
     let pitch = (room.height - 8.0) / listed(input, "code").count() as f64;

@@ -1,4 +1,4 @@
-//! The rows of a node's card, written large at its disc.
+//! Draws the rows of a node's card in large type next to its disc.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Item, NodeCard, Widget};
@@ -11,26 +11,26 @@ use crate::shape::{Anchor, Font, Point, Rect, Style};
 use crate::stage::{CardView, widgets};
 use crate::theme::Tone;
 
-/// The least size of a row's text, in pixels.
+/// Minimum font size of a row, in pixels.
 const MIN_FONT: f64 = 11.0;
-/// The least width to which the texts of a list are cut, in pixels.
+/// Minimum width to which a list item's text may be truncated, in pixels.
 const MIN_CUT_TEXT: f64 = 22.0;
-/// The height of a cart, in rows.
+/// Height of the shopping cart illustration, in rows.
 const CART_ROWS: usize = 4;
-/// What rows keep free at the picture's sides, in pixels.
+/// Margin between the rows and the sides of the picture, in pixels.
 const MARGIN: f64 = 8.0;
 
-/// The height in rows of the cart or listing that stands above the rows.
+/// Returns the height, in rows, of the cart or code listing above a node's state rows.
 fn block_rows(input: &Input<'_>) -> usize {
     input.spec.option("cart").map_or_else(|| listed(input, "code").count(), |_| CART_ROWS)
 }
 
-/// For so many rows each node needs room.
+/// Returns the number of rows for which each node needs space.
 pub(super) fn count(input: &Input<'_>) -> usize {
     block_rows(input) + input.spec.fields.len()
 }
 
-/// Draws a node's cart or listing, if it has one, and returns its box.
+/// Draws a node's cart or code listing, if it has one, and returns its bounding box.
 fn block(board: &mut Board<'_>, card: &NodeCard, layout: &Layout) -> Option<Rect> {
     let (input, radius, hub) = (board.input, board.radius, board.beside(card.node, 0.0, 0.0));
     let is_cart = input.spec.option("cart").is_some();
@@ -59,7 +59,7 @@ fn block(board: &mut Board<'_>, card: &NodeCard, layout: &Layout) -> Option<Rect
     Some(area)
 }
 
-/// What a row holds; nothing for `false` and its like.
+/// Returns the items of a card row, omitting empty values such as `false`, `None` and `[]`.
 pub(super) fn cells(widget: &Widget) -> Vec<Item> {
     let mut cells = match widget {
         Widget::Value(item) => vec![item.clone()],
@@ -71,7 +71,7 @@ pub(super) fn cells(widget: &Widget) -> Vec<Item> {
         other => vec![Item::new(widgets::says(other))],
     };
     cells.retain(|cell| !["", "false", "None", "{}", "[]"].contains(&cell.text.as_str()));
-    // The cell's own box stands for a tuple's brackets.
+    // The cell's box replaces a tuple's parentheses.
     for cell in &mut cells {
         if let Some(inner) = cell.text.strip_prefix('(').and_then(|it| it.strip_suffix(')')) {
             cell.text = inner.to_owned();
@@ -80,7 +80,8 @@ pub(super) fn cells(widget: &Widget) -> Vec<Item> {
     cells
 }
 
-/// With the option `spread`, moves each slot of the first node's first row to the further node that it is about.
+/// Applies the option `spread`, which distributes the slots of the first node's first row to the cards of the
+/// nodes that they describe.
 pub(super) fn spread(input: &Input<'_>, seated: &[NodeId], cards: &mut [NodeCard]) -> Option<()> {
     let (field, (owner, others)) =
         (input.spec.option("spread").and(input.spec.fields.first())?, seated.split_first()?);
@@ -95,12 +96,12 @@ pub(super) fn spread(input: &Input<'_>, seated: &[NodeId], cards: &mut [NodeCard
     Some(())
 }
 
-/// A label and its cells in one line.
+/// A state row laid out on one line: a label followed by value cells.
 struct Line {
     label: String,
     cells: Vec<Item>,
     size: f64,
-    /// What is drawn for each cell in the place of its text.
+    /// The name of an illustration to draw for each cell instead of its text, if any.
     drawing: Option<&'static str>,
 }
 
@@ -122,7 +123,8 @@ impl Line {
         self.label_width() + self.cells.iter().map(|cell| self.cell_width(cell) + 3.0).sum::<f64>()
     }
 
-    /// The text shrinks first. Then the label goes, then single words are cut, and last the oldest cells are counted.
+    /// Shrinks the row to `room` pixels. In order, this reduces the font, drops the label, truncates single
+    /// words, and replaces the oldest cells with a count.
     fn fit(&mut self, room: f64) {
         while self.width() > room && self.size > MIN_FONT {
             self.size -= 1.0;
@@ -145,7 +147,8 @@ impl Line {
     }
 }
 
-/// Draws the rows that have a value, each in its own place. Returns them in words. A traitor's are secret.
+/// Draws a node's non-empty state rows, each at a fixed position, and returns them as text. A traitor's rows
+/// are hidden.
 pub(super) fn draw(board: &mut Board<'_>, card: &NodeCard, layout: &Layout) -> Vec<String> {
     let (input, radius, side) = (board.input, board.radius, layout.sides[card.node.index()]);
     let (hub, size) = (board.beside(card.node, 0.0, 0.0), board.font().size());
@@ -197,7 +200,7 @@ pub(super) fn draw(board: &mut Board<'_>, card: &NodeCard, layout: &Layout) -> V
             Point::new(x, block.bottom() + 4.0 + pitch * (nth as f64 + 0.5))
         });
         let area = Rect::around(board.inside(middle, (extent.0 + MARGIN, extent.1)), extent);
-        // A plate keeps the label legible on a pipe.
+        // A backing plate keeps the label legible on top of a link.
         let plate = Rect::around(area.middle(), (area.width + 6.0, area.height));
         board.pen.rect(plate, 0.3 * line.size, Style::fill(Tone::Panel).faint(0.85));
         let at = |x| Point::new(x, area.middle().y);

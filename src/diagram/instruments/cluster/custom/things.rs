@@ -1,4 +1,4 @@
-//! Drawings in the place of words: nodes, messages, the load of a cart, and tiles.
+//! Draws illustrations instead of text for nodes, messages, a cart's contents and tiles.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Item, NodeCard, NodeStatus};
@@ -13,16 +13,17 @@ use crate::shape::{Anchor, Figure, Font, Point, Rect, Style};
 use crate::stage::chip::{centred, written};
 use crate::theme::{Colour, Tone};
 
-/// In the units of the drawings: the size of the cart, the room for its load, and the room beside its wheels.
+/// Size of the cart, in the units of `drawings.txt`. `PLACES` holds the areas for items inside the cart and
+/// beside its wheels.
 const CART: (f64, f64) = (200.0, 150.0);
 const PLACES: [Rect; 2] = [
     Rect { x: -45.0, y: -68.0, width: 130.0, height: 95.0 },
     Rect { x: -104.0, y: 12.0, width: 62.0, height: 62.0 },
 ];
-/// More things than these are drawn as one, with their number.
+/// Maximum number of identical items drawn individually. More are drawn as one item with a count.
 const MAX_COUNT: u64 = 24;
 
-/// The drawing that `draws` gives a row or a label.
+/// Returns the illustration that the option `draws` assigns to a card row or message label.
 pub(super) fn drawn(input: &Input<'_>, name: &str) -> Option<&'static str> {
     let (_, drawing) =
         input.spec.options.iter().find(|(key, _)| key.split_once(' ') == Some(("draws", name)))?;
@@ -33,20 +34,20 @@ fn cells(input: &Input<'_>, node: NodeId, row: &str) -> Vec<Item> {
     input.row(node, row).map(rows::cells).unwrap_or_default()
 }
 
-/// The drawings that a cell names, and its other words.
+/// Splits a cell's text into illustration names and the remaining words.
 fn read(cell: &Item) -> (Vec<&'static str>, String) {
     let words = || cell.text.split_whitespace();
     let others = Vec::from_iter(words().filter(|word| drawings::find(word).is_none()));
     (words().filter_map(drawings::find).collect(), others.join(" "))
 }
 
-/// The drawing that stands for a running node, by the option `looks`.
+/// Returns the illustration that represents a running node, according to the option `looks`.
 pub(super) fn look(input: &Input<'_>, card: &NodeCard) -> Option<&'static str> {
     let cell = cells(input, card.node, input.spec.option("looks")?).pop()?;
     drawings::find(&cell.text).filter(|_| card.status == NodeStatus::Up)
 }
 
-/// A node as a drawing that faces the middle, above its name.
+/// Draws a node as an illustration that faces the centre of the picture, with its name below.
 pub(super) fn node(board: &mut Board<'_>, card: &NodeCard, name: &'static str) {
     let (hub, below) = (board.beside(card.node, 0.0, 0.0), board.beside(card.node, 0.0, 0.8));
     let (side, font) = ((0.6 * board.input.view.width - hub.x).signum(), board.small());
@@ -60,7 +61,8 @@ pub(super) fn node(board: &mut Board<'_>, card: &NodeCard, name: &'static str) {
     board.pen.figure(figure.named(card.name.clone(), Some(Hit::Node(card.node))));
 }
 
-/// Draws a message on its pipe if it has a drawing, and says whether it has. A lost one stays a chip.
+/// Draws a message as an illustration on its link and returns `true`. Returns `false` if it has no
+/// illustration or is lost, so that it is drawn as a chip.
 pub(super) fn message(board: &mut Board<'_>, flight: &Flight) -> bool {
     let (input, ends) = (board.input, [flight.name.from, flight.name.to]);
     let is_shown = !flight.is_lost && ends.iter().all(|end| board.amid.contains(end));
@@ -74,7 +76,7 @@ pub(super) fn message(board: &mut Board<'_>, flight: &Flight) -> bool {
     true
 }
 
-/// One thing in or beside a cart.
+/// An item drawn in or beside a shopping cart.
 #[derive(Clone)]
 struct Thing {
     name: &'static str,
@@ -82,7 +84,8 @@ struct Thing {
     tone: Option<Tone>,
 }
 
-/// A cell that ends in a number is so many things. Any other is one, tagged with the words that name no drawing.
+/// Converts a cell to cart items. A trailing number gives the quantity. Otherwise the cell is one item,
+/// labelled with the words that are not illustration names.
 fn things(input: &Input<'_>, row: &str, cell: &Item) -> Vec<Thing> {
     let ((names, tag), tone) = (read(cell), tone(input, cell));
     let Some(name) = names.first().copied().or_else(|| drawn(input, row)) else { return Vec::new() };
@@ -93,7 +96,7 @@ fn things(input: &Input<'_>, row: &str, cell: &Item) -> Vec<Thing> {
     }
 }
 
-/// A node's cart, as large as fits a box.
+/// Draws a node's cart and its contents, scaled to fit `room`.
 pub(super) fn cart(board: &mut Board<'_>, node: NodeId, room: Rect) {
     let (input, at, scale) = (board.input, room.middle(), (room.width / CART.0).min(room.height / CART.1));
     drawings::draw(&mut board.pen, "cart", at, scale, None);
@@ -104,7 +107,7 @@ pub(super) fn cart(board: &mut Board<'_>, node: NodeId, room: Rect) {
     }
 }
 
-/// Stacks things from the floor of a box.
+/// Draws items stacked upwards from the bottom of `room`.
 fn pile(board: &mut Board<'_>, things: &[Thing], room: Rect) {
     let side = |across: usize| room.width / across as f64;
     let fits = |across: &usize| side(*across) * things.len().div_ceil(*across) as f64 <= room.height + 0.5;
@@ -129,12 +132,13 @@ fn pile(board: &mut Board<'_>, things: &[Thing], room: Rect) {
     }
 }
 
-/// The height of the band of tiles, in pixels.
+/// Returns the height of the strip of tiles in pixels, or 0 if there is none.
 pub(super) fn tiles_height(input: &Input<'_>) -> f64 {
     input.spec.option("tiles").map_or(0.0, |_| (0.19 * input.view.height).min(0.18 * input.view.width))
 }
 
-/// A tile for each cell of the row `tiles`: its first drawing large, the others in a line below, and then its words.
+/// Draws a tile for each cell of the row named by the option `tiles`. A tile shows its first illustration
+/// large, the others in a line below, and then its text.
 pub(super) fn tiles(board: &mut Board<'_>) {
     let (input, height) = (board.input, tiles_height(board.input));
     let Some(row) = input.spec.option("tiles") else { return };
