@@ -1,17 +1,19 @@
-//! Messages of Maelstrom: as its nodes note them, as its own log prints them, and as it draws them.
+//! Reads Maelstrom messages from node logs, from Maelstrom's own log, or from its SVG diagram.
 //!
 //! # What it does
-//! Reads lines such as `Received {"src":"c1","dest":"n1","body":{…}}`, as the libraries for nodes write them; `:send` and `:recv` with
-//! a message, as `jepsen.log` has them with `--log-net-send` and `--log-net-recv`; and `messages.svg`, where each message leaves and
-//! arrives at a step of its own. The nodes' files are opened together.
+//! Reads three sources:
+//!
+//! - node logs, opened together, with lines such as `Received {"src":"c1","dest":"n1","body":{…}}`;
+//! - the `:send` and `:recv` lines that `--log-net-send` and `--log-net-recv` add to `jepsen.log`;
+//! - `messages.svg`, in which each send and receive has its own step.
 //!
 //! # What to look for
-//! In the files of nodes, what clients and the services of Maelstrom send and receive is missing; in the other two it is there. The
-//! diagram has no messages that were lost.
+//! Node logs lack the sends and receives of clients and of Maelstrom's services; the other two sources
+//! include them. The diagram omits lost messages.
 //!
 //! # Sources
-//! Maelstrom, "Protocol": a message is known by its sender and the `msg_id` or `in_reply_to` of its body; `net.clj` and
-//! `net/viz.clj`, which give each a number.
+//! Maelstrom, "Protocol": a message is identified by its sender and the `msg_id` or `in_reply_to` in its
+//! body; `net.clj` and `net/viz.clj`, which number each message.
 
 use lightcone_formats::{BadLog, Options};
 use serde_json::Value;
@@ -31,16 +33,16 @@ pub(crate) const ENTRY: Format = Format {
     read,
 };
 
-/// How many lines are looked at to recognise the format.
+/// Number of lines sampled to recognise the format.
 const LINES_TRIED: usize = 1_000;
 
-/// One end of a message.
+/// The send or receive of a Maelstrom message.
 struct End {
     role: Role,
     from: String,
     to: String,
     what: String,
-    /// What tells it from others.
+    /// The ID that distinguishes the message from others between the same nodes.
     id: String,
     stated: Option<i64>,
 }
@@ -81,11 +83,12 @@ impl End {
         Self::of_node(line).or_else(|| Self::of_network(line))
     }
 
-    /// `Sent {"src":"n1","dest":"n2","body":{…}}`, perhaps with a time before.
+    /// Parses a node log line such as `Sent {"src":"n1","dest":"n2","body":{…}}`, with an optional leading
+    /// timestamp.
     fn of_node(line: &str) -> Option<Self> {
         let (before, message) = line.split_once('{')?;
         let (time, verb) = before.trim_end().rsplit_once(' ').unwrap_or(("", before.trim_end()));
-        // Maelstrom itself notes what goes into a node and what comes out.
+        // Maelstrom itself logs each node's stdin and stdout.
         let piped = before.split(' ').find_map(|word| match word {
             "stdin" => Some(Role::Receives),
             "stdout" => Some(Role::Sends),
@@ -108,6 +111,7 @@ impl End {
         body.is_object().then_some(Self { role, from, to, what, id, stated: times::reading(time) })
     }
 
+    /// Parses a network log line such as
     /// `… maelstrom.net :send #maelstrom.net.message.Message{:id 3, :src "n1", :dest "n2", :body {…}}`.
     fn of_network(line: &str) -> Option<Self> {
         let (before, _) = line.split_once("{:id ").filter(|(_, rest)| rest.contains(":dest "))?;
@@ -120,7 +124,7 @@ impl End {
         let message = &line[before.len()..];
         let items = literal_parser::read_edn(&message[..vector_clock_lines::closing(message)?]).ok()?;
         let text = |name| field(&items, name).map(word);
-        // `{:type :send, :time 12, :message …}`, or the time with which a line of the log begins.
+        // Use the time in `{:type :send, :time 12, :message …}`, or else the line's leading timestamp.
         let time =
             before.split_once(":time ").map(|(_, rest)| rest.split([',', ' ']).next().unwrap_or_default());
         let stated = time.and_then(times::reading);
@@ -137,7 +141,7 @@ impl End {
     }
 }
 
-/// The value behind a name, in a map of Clojure.
+/// Looks up a key in a Clojure map.
 fn field<'a>(items: &'a [Item], name: &str) -> Option<&'a Item> {
     let is_it = |item: &Item| matches!(item, Item::Word(word, _) if word == name);
     items.chunks_exact(2).find(|pair| is_it(&pair[0])).map(|pair| &pair[1])
@@ -147,24 +151,25 @@ fn word(item: &Item) -> String {
     if let Item::Word(word, _) = item { word.clone() } else { item.to_string() }
 }
 
-/// The type of a message with this body.
+/// Returns the `type` field of a message body, or `"message"` if there is none.
 fn kind(body: &Item) -> String {
     let items = if let Item::Group(items) = body { items.as_slice() } else { &[] };
     field(items, "type").map_or_else(|| "message".to_owned(), word)
 }
 
-/// Whether it is Maelstrom's diagram, where all arrows have one head.
+/// Returns whether the text is Maelstrom's SVG diagram, recognised by the ID of its arrowhead marker.
 fn is_drawn(text: &Text<'_>) -> bool {
     text.head().contains("<svg") && text.head().contains("id=\"ahead\"")
 }
 
-/// The messages of a diagram: the step and the line of each end, in the order of steps. An arrow lies flat and is turned round its
-/// beginning, so that its place, its length and its angle tell where it ends.
+/// Extracts the sends and receives from Maelstrom's SVG as (step, line number, event), sorted by step. Each
+/// arrow is drawn horizontally and rotated about its start, so its end is computed from its position, length
+/// and angle.
 fn drawn(svg: &str) -> Vec<(i64, u32, End)> {
-    /// How far one step is from the next, and where the first stands.
+    /// The vertical distance between steps in SVG units. `FIRST` is the offset of the first step, in steps.
     const STEP: f64 = 20.0;
     const FIRST: f64 = 1.5;
-    /// How much shorter an arrow is than its way.
+    /// The amount by which a drawn arrow is shorter than the distance between its endpoints.
     const HEAD: f64 = 4.0;
     let (mut ends, mut line, mut at) = (Vec::new(), 1, 0);
     for (nth, (place, _)) in svg.match_indices("\"translate(").enumerate() {

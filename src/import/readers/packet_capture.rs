@@ -1,8 +1,10 @@
-//! Messages that somebody saw pass: each on one line with both its ends, as `10:00:01 alice -> proxy: INVITE`.
+//! Reads packet-capture output, with one message and both its endpoints per line, as in
+//! `10:00:01 alice -> proxy: INVITE`.
 //!
-//! Tools that watch a network print them so, and students their calls. No line says when a message was received, so that nobody can
-//! tell what its receiver did before: it is no log. As a figure it can be drawn, where a message arrives before the next line. Must
-//! not know how a figure is written down further.
+//! Network sniffers and students' programs print this format. It does not record when a message was received,
+//! so the receiver's event order is unknown and the text cannot be imported as a log. It is drawn as a figure
+//! instead, with each message arriving before the next line. Must not depend on the rest of the figure
+//! notation.
 
 use lightcone_formats::notation::{self, Figure, Mistake};
 
@@ -10,25 +12,27 @@ use super::guess::vector_clock_lines;
 use crate::graph::links::Role;
 use crate::text::{Part, Text, phrase, times};
 
-/// What stands between two hosts.
+/// The arrows accepted between sender and receiver.
 const ARROWS: [&str; 5] = ["-->", "->", "=>", "→", "⟶"];
 
-/// Reads a figure, whose lines may begin with times, or messages that somebody saw pass.
+/// Parses figure notation, whose lines may start with timestamps, or else packet-capture output.
 ///
 /// # Errors
-/// The mistakes of the figure.
+/// Returns the errors in the figure notation if neither interpretation works.
 pub fn read(text: &Text<'_>) -> Result<Figure, Vec<Mistake>> {
     let untimed = text.without_times();
     let figure = notation::read(untimed.as_ref().unwrap_or(text).whole());
     match figure {
-        // In a tool's `a → b [SYN]` the brackets hold a label, and no event's name.
+        // In a tool's `a → b [SYN]`, the brackets hold a label, not an event name.
         Ok(figure) if notation::source::is_lettered(&figure.trace) => Ok(figure_of(text).unwrap_or(figure)),
         figure => figure.or_else(|mistakes| figure_of(text).ok_or(mistakes)),
     }
 }
 
-/// Whether what could be read as a figure is a log that tells nothing: it has no message, and its texts send and receive some; or
-/// its lanes are nothing but numbers, one a line; or each event has a vector clock.
+/// Returns whether text that parsed as a figure is more likely an unrecognised log.
+///
+/// This requires a figure without messages in which the labels describe sends and receives, the lane names
+/// are only numbers (one lane, or one per line), or every event has a vector clock.
 pub fn is_log(figure: &Figure) -> bool {
     let trace = &figure.trace;
     let told = |event| {
@@ -51,10 +55,10 @@ pub fn is_log(figure: &Figure) -> bool {
     trace.messages() == 0 && (is_counted || has_clocks || tells(Role::Sends) && tells(Role::Receives))
 }
 
-/// The messages as a figure, if no line is anything else and a tool printed them. Nothing but names and `->` is written by hand,
-/// and held to how a figure is written.
+/// Converts packet-capture output to a figure, if every non-blank line is a message. Returns `None` if all
+/// lines have the plain form `a -> b`: those are handwritten and must follow the figure notation.
 pub(crate) fn figure_of(text: &Text<'_>) -> Option<Figure> {
-    // One line more than a figure may have is enough to refuse it.
+    // One line over the limit is enough for the figure to be rejected.
     let lines = Part::whole(text).lines().map(|(_, line)| line).take(notation::MAX_LINES + 1);
     let is_by_hand = |line: &str| {
         let from = line.split_once("->").map(|(from, _)| from.trim());
@@ -68,13 +72,13 @@ pub(crate) fn figure_of(text: &Text<'_>) -> Option<Figure> {
     notation::read(&lines?.join("\n")).ok().filter(|figure| figure.trace.messages() > 0)
 }
 
-/// A message as a figure has it.
+/// Converts one line of packet-capture output to figure notation.
 fn message(line: &str) -> Option<String> {
     let (at, arrow) =
         ARROWS.into_iter().filter_map(|arrow| Some((line.find(arrow)?, arrow))).min_by_key(|(at, _)| *at)?;
     let is_around = |it: char| it.is_whitespace() || "[]():,|".contains(it);
     let before = times::leading(&line[..at]).map_or(&line[..at], |(_, rest)| rest);
-    // The number of a packet, the time since the first, and how much a line matters.
+    // Skip the packet number, the relative time and the log level.
     let is_name = |word: &&str| word.parse::<f64>().is_err() && !vector_clock_lines::LEVELS.contains(word);
     let words = before.split(is_around).filter(|word| !word.is_empty());
     let count = words.clone().count();
@@ -82,7 +86,7 @@ fn message(line: &str) -> Option<String> {
     let ((_, from), None) = (names.next()?, names.next()) else { return None };
     let rest = line[at + arrow.len()..].trim_start();
     let (to, what) = rest.split_once(char::is_whitespace).unwrap_or((rest, ""));
-    // The rest of a longer arrow is no host: `a<->b`, `a->>+b`, `a ->(2) b`, `a ->x b`.
+    // Do not mistake the rest of a longer arrow for a host: `a<->b`, `a->>+b`, `a ->(2) b`, `a ->x b`.
     let is_joined = !line[at + arrow.len()..].starts_with(char::is_whitespace);
     let is_head =
         to.starts_with(['(', '|']) || ["x", "o"].contains(&to) && before.ends_with(' ') && !what.is_empty();
@@ -97,7 +101,8 @@ fn message(line: &str) -> Option<String> {
     (!to.is_empty()).then(|| format!("{} -> {}{what}", quoted(from), quoted(to)))
 }
 
-/// Whether what follows the arrow was meant as the figure notation, so that a mistake in it must not become a label.
+/// Returns whether the text after an arrow looks like figure notation, in which case a syntax error must not
+/// be accepted as a label.
 fn is_notation(to: &str, what: &str) -> bool {
     let mut marks = ["+", "-x ", "--", "@", "&", "as ", "by ", "after ", "and "].into_iter().chain(ARROWS);
     let has_arrow = |text: &str| ARROWS.iter().any(|arrow| text.contains(arrow));
@@ -105,7 +110,8 @@ fn is_notation(to: &str, what: &str) -> bool {
     let is_named = what.starts_with('[') && what.contains("]:");
     let has_second =
         what.split([';', '&', ',']).skip(1).any(|it| has_arrow(it) || has_label && it.contains(": "));
-    // `a → b c: x` lacks a comma or quotes. A tool names its hosts by address, or writes more before a colon.
+    // `a → b c: x` lacks a comma or quotes. A tool would use addresses as hosts, or print more before a
+    // colon.
     let head =
         ARROWS.into_iter().chain([": "]).filter_map(|sign| what.find(sign)).min().map(|at| &what[..at]);
     let has_more_names = !to.contains(['.', ':'])

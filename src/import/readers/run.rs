@@ -1,12 +1,12 @@
-//! A run of this program as it was exported: what `lightcone run --json` prints; and what was exported of a log.
+//! Reads Lightcone's own JSON exports: the output of `lightcone run --json`, and exported logs.
 //!
 //! # What it does
-//! Reads the run back with its messages, their fates, readings and spans; of a log, its errors and doubts as well. Causes
-//! are stated and not rebuilt; they are compared with the messages.
+//! Restores the run with its messages, fates, clock readings and spans, and for a log also its errors and
+//! warnings. Causes are read from the file and checked against the messages, rather than reconstructed.
 //!
 //! # What to look for
-//! It is a record to look at and not to go on with: a link brings back the run itself. A receive of flipped bits shows the
-//! bits that were sent.
+//! The result can be viewed but not continued; use a link to restore the run itself. A corrupted message is
+//! shown with the payload that was sent.
 //!
 //! # Sources
 //! The table of fields in `trace_json.rs`.
@@ -31,19 +31,19 @@ pub(crate) const ENTRY: Format = Format {
     read,
 };
 
-/// How much of the text is looked at to recognise the format, in bytes.
+/// Number of non-whitespace characters examined to recognise the format.
 const HEAD: usize = 200;
 
-/// The newest `format` of a run that is understood.
+/// The newest supported value of an export's `format` field.
 const MAX_FORMAT: u64 = 1;
 
-/// How many nodes a run may have.
+/// Maximum number of nodes in an imported run.
 const MAX_NODES: usize = crate::log::MAX_HOSTS;
 
 fn recognise(text: &Text<'_>) -> bool {
     let head: String =
         text.whole().trim_start().chars().filter(|it| !it.is_whitespace()).take(HEAD).collect();
-    // Tools that sort an object's names put others first.
+    // If a tool has sorted the keys, `format` no longer comes first.
     head.starts_with("{\"format\":") && head.contains("\"scene\":")
         || head.starts_with('{') && text.whole().contains("\"trace_hash\":")
 }
@@ -86,13 +86,13 @@ fn log_part<'a>(whole: &str, log: &'a str) -> Result<LogPart<'a>, BadLog> {
     rows::read(log).map_err(|why| at_piece(whole, Some(log), &why))
 }
 
-/// What is wrong with what is said of a log, and where it is said.
+/// Builds an error about the export's `log` member, with that member's line number.
 fn at_piece(whole: &str, log: Option<&str>, why: &str) -> BadLog {
     let line = log.map_or(1, |log| Lines::of(whole).of_piece(log));
     BadLog(format!("line {line}: log: {why}"))
 }
 
-/// The tables of the object, as they stand in the text.
+/// The top-level members of an exported run, as raw JSON slices.
 struct Parts<'a> {
     scene: &'a str,
     log: Option<&'a str>,
@@ -146,7 +146,8 @@ impl<'a> Parts<'a> {
     }
 }
 
-/// Reads the rows of a table one by one. What a row is refused for is said with the table, the row and the line.
+/// Calls `see` with the index and text of each row in a JSON array. Errors are prefixed with the line number,
+/// table name and row index.
 fn each_row<'a>(
     whole: &'a str,
     table: &'a str,
@@ -176,7 +177,7 @@ fn names(whole: &str, table: &str) -> Result<Vec<String>, BadLog> {
     Ok(names)
 }
 
-/// The ends, the send and the payload of each message.
+/// Parses and validates each message's sender, receiver, send event and payload.
 fn messages<'a>(whole: &'a str, table: &'a str, nodes: usize) -> Result<Vec<MessageHead<'a>>, BadLog> {
     let mut messages = Vec::new();
     let mut sent_before = None;
@@ -189,7 +190,7 @@ fn messages<'a>(whole: &'a str, table: &'a str, nodes: usize) -> Result<Vec<Mess
                 message.id
             ));
         }
-        // An event of a log may send several.
+        // Equal values are allowed, since an imported event may send several messages.
         if message.sent.is_some() && message.sent < sent_before {
             return Err("it was sent before the message above".to_owned());
         }
@@ -203,17 +204,17 @@ fn messages<'a>(whole: &'a str, table: &'a str, nodes: usize) -> Result<Vec<Mess
 struct Reader<'a> {
     whole: &'a str,
     messages: Vec<MessageHead<'a>>,
-    /// Per pair of nodes, how many messages there were.
+    /// Number of messages added so far for each (sender, receiver) pair.
     next: Vec<u32>,
-    /// Per node, its last event.
+    /// The latest event of each node.
     last: Vec<Option<u32>>,
-    /// Per message, how many copies of it have arrived.
+    /// For each message, the number of copies that have arrived.
     copies: Vec<u16>,
-    /// How many messages are in the trace.
+    /// Number of messages added to the trace so far.
     made: usize,
-    /// Whether readings of the nodes' clocks are stated.
+    /// Whether the export has real wall-clock readings for its nodes.
     states_wall: bool,
-    /// The names of further fields.
+    /// The names of the events' extra fields.
     fields: Vec<String>,
     trace: Trace,
 }
@@ -286,7 +287,8 @@ impl<'a> Reader<'a> {
         event.fields.map_or(Ok(()), |fields| self.read_fields(fields.get()))
     }
 
-    /// Puts the messages into the trace that an event sends, and those before them that have no send.
+    /// Adds the messages sent by `event` to the trace, along with adjacent ones that have no send event.
+    /// Fails if the event cannot be their sender.
     fn send_messages(&mut self, event: u32, node: u16, kind: EventKind) -> Result<(), String> {
         let before = self.made;
         self.make_messages(Some(event));
@@ -298,7 +300,8 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Puts messages into the trace up to those that an event sends; all, if there is no event.
+    /// Adds messages to the trace up to those sent by the event `present`, or all remaining messages if it is
+    /// `None`.
     fn make_messages(&mut self, present: Option<u32>) {
         while let Some(&message) = self.messages.get(self.made)
             && message.sent.is_none_or(|sent| present.is_none_or(|present| sent <= present))
@@ -317,7 +320,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Notes what the further fields of the last event say.
+    /// Parses an object of extra fields and attaches them to the last event.
     fn read_fields(&mut self, fields: &str) -> Result<(), String> {
         let done = each_member(fields, |name, value| {
             let Some(text) = string(value) else { return Err(format!("the field {name:?} is not a string")) };
@@ -335,8 +338,8 @@ impl<'a> Reader<'a> {
         done.map_err(|broken| broken.to_string())
     }
 
-    /// Which copy of its message a receive of a run brings: one more than have arrived. What another node overhears is no
-    /// copy that arrived.
+    /// Returns the copy number for a receive, which is the number of earlier arrivals of its message. A
+    /// message overheard by another node does not count as an arrival.
     fn next_copy(&mut self, node: u16, received: &[u32]) -> u16 {
         let arrived = received.first().filter(|&&message| self.messages[message as usize].to == node);
         arrived.map_or(0, |&message| {
@@ -345,7 +348,8 @@ impl<'a> Reader<'a> {
         })
     }
 
-    /// Fates are written by message; they were signed in the order of time.
+    /// Reads the messages' fate entries. The export groups them by message, so they are sorted back into time
+    /// order.
     fn read_fates(&mut self, table: &'a str) -> Result<(), BadLog> {
         let mut fates = Vec::new();
         each_row(self.whole, table, "messages", |place, row| {
@@ -368,7 +372,7 @@ impl<'a> Reader<'a> {
             match (span.span(), span.stretch()) {
                 (Some(span), _) => self.trace.add_span(span),
                 (None, Some(stretch)) => self.trace.add_note(&stretch),
-                // A kind that a later version has.
+                // Ignore span kinds added by later versions.
                 (None, None) => {}
             }
             Ok(())

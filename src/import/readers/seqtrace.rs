@@ -1,12 +1,12 @@
-//! Messages between processes of Erlang, as `seq_trace` tells them.
+//! Reads messages between Erlang processes, as reported by `seq_trace`.
 //!
 //! # What it does
-//! Reads tuples such as `{seq_trace,0,{send,{0,1},<0.85.0>,<0.88.0>,ping}}`, and what the tracer in Erlang's manual prints of
-//! them: `0:<0.85.0> Sent {0,1} TO <0.88.0> WITH`, and the message on the next line. A sending and its receipt have the same
-//! pair of serial numbers.
+//! Reads tuples such as `{seq_trace,0,{send,{0,1},<0.85.0>,<0.88.0>,ping}}`. Also reads the output of the
+//! example tracer in Erlang's manual: `0:<0.85.0> Sent {0,1} TO <0.88.0> WITH`, with the message on the next
+//! line. A send and its receive have the same pair of serial numbers.
 //!
 //! # What to look for
-//! Only what follows from one first message is traced, and only by processes whose flags say so.
+//! Only the consequences of one initial message are traced, and only in processes whose flags enable tracing.
 //!
 //! # Sources
 //! Erlang/OTP, kernel, `seq_trace`: "Trace Messages Sent to the System Tracer" and "Example".
@@ -26,25 +26,27 @@ pub(crate) const ENTRY: Format = Format {
     read,
 };
 
-/// How many lines are looked at to recognise the format.
+/// Number of lines sampled to recognise the format.
 const LINES_TRIED: usize = 100;
 
-/// What a process did: in a tuple, as the manual's tracer prints it, and what that says of a message.
+/// The `seq_trace` event types: the tag in a tuple, the word printed by the manual's tracer, and the message
+/// direction.
 const DEEDS: [(&str, &str, Option<Role>); 3] = [
     ("send", "Sent", Some(Role::Sends)),
     ("receive", "Received", Some(Role::Receives)),
     ("print", "Info", None),
 ];
 
-/// What a process did.
+/// One `seq_trace` event: a send, receive or print.
 struct Step<'a> {
     role: Option<Role>,
-    /// Which trace it belongs to, and the last serial number and its own.
+    /// The label of the trace that the event belongs to. `serial` holds the previous and current serial
+    /// numbers.
     label: &'a str,
     serial: &'a str,
     from: &'a str,
     to: &'a str,
-    /// The message, if it stands on the same line.
+    /// The message text, if it is on the same line.
     text: Option<&'a str>,
     stated: Option<i64>,
 }
@@ -85,7 +87,8 @@ impl<'a> Step<'a> {
         }
     }
 
-    /// `0,{send,{0,1},<0.85.0>,<0.88.0>,ping}}`, perhaps with a time behind it.
+    /// Parses the rest of a `seq_trace` tuple, such as `0,{send,{0,1},<0.85.0>,<0.88.0>,ping}}`, with an
+    /// optional trailing timestamp.
     fn of_tuple(text: &'a str) -> Option<Self> {
         let (label, rest) = text.split_once(",{")?;
         let (deed, rest) = rest.split_once(",{")?;
@@ -102,7 +105,7 @@ impl<'a> Step<'a> {
         Some(Self { role, label, serial, from, to, text: Some(&rest[..end]), stated })
     }
 
-    /// `0:<0.85.0> Sent {0,1} TO <0.88.0> WITH`.
+    /// Parses a tracer output line such as `0:<0.85.0> Sent {0,1} TO <0.88.0> WITH`.
     fn of_words(line: &'a str) -> Option<Self> {
         let mut words = line.split_whitespace();
         let (label, host) = words.next()?.split_once(':')?;
@@ -116,7 +119,7 @@ impl<'a> Step<'a> {
     }
 }
 
-/// `1700,1,100}}`: millions of seconds, seconds and microseconds, in nanoseconds.
+/// Converts an Erlang timestamp such as `1700,1,100}}` (megaseconds, seconds, microseconds) to nanoseconds.
 fn time(text: &str) -> Option<i64> {
     let numbers: Option<Vec<i64>> =
         text.trim_end_matches(['}', '.', ' ']).split(',').map(|it| it.parse().ok()).collect();

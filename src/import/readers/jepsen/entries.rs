@@ -1,31 +1,32 @@
-//! Finds the entries of a history in a text: maps of EDN or JSON in any layout, or the lines of Jepsen's log.
+//! Scans a text for history entries: EDN or JSON maps in any layout, or lines of Jepsen's log.
 
 use super::edn::{Edn, Parser};
 use super::step::{Kind, Step};
 use crate::text::lines_in;
 
-/// How many entries and bytes are looked at to recognise the format.
+/// Number of entries sampled to recognise the format, within the first `MAX_HEAD` bytes.
 const MAX_TRIED: usize = 50;
 const MAX_HEAD: usize = 1 << 20;
 
-/// What stands at one place of the text.
+/// An item found while scanning a history's text.
 pub(super) enum Entry {
-    /// An operation, and the fields that [`Step`] has no use for.
+    /// An invocation or response, and its fields that [`Step`] does not use.
     Step(Step, Vec<(String, Edn)>),
-    /// What was meant as an operation and is none, with the reason.
+    /// A malformed operation, with an error message.
     Bad(String),
-    /// Other text, up to the end of its line.
+    /// Unrelated text that extends to the end of its line.
     Text,
-    /// Other text in front of a map.
+    /// Unrelated text before a map on the same line.
     Prefix,
 }
 
-/// Whether most of what a text begins with are maps of operations.
+/// Returns whether most entries at the start of the text are operation maps.
 pub(super) fn has_maps(text: &str) -> bool {
     are_mostly_steps(maps(head(text)))
 }
 
-/// Whether a text is Jepsen's log, which may also tell of the test, the databases and the results.
+/// Returns whether the text is a Jepsen log, which may also contain output about the test, databases and
+/// results.
 pub(super) fn is_log(text: &str) -> bool {
     let is_call = |line: &str| line.contains(":invoke") && Step::of_line(0, line).is_some();
     text.contains(":invoke") && text.lines().any(is_call) || are_mostly_steps(lines(head(text)))
@@ -41,7 +42,7 @@ fn are_mostly_steps(entries: impl Iterator<Item = (u32, Entry)>) -> bool {
     steps.len() > others.len()
 }
 
-/// The entries of a log, with their lines.
+/// Iterates over the entries of a Jepsen log, with their line numbers.
 pub(super) fn lines(text: &str) -> impl Iterator<Item = (u32, Entry)> {
     let is_blank = |line: &str| line.trim().is_empty() || line.trim_start().starts_with(';');
     (1..).zip(text.lines()).filter(move |(_, text)| !is_blank(text)).map(|(line, text)| {
@@ -54,7 +55,7 @@ pub(super) fn lines(text: &str) -> impl Iterator<Item = (u32, Entry)> {
     })
 }
 
-/// Whether a line has a process and a type, as those of the log do.
+/// Returns whether a line contains a process number followed by an entry type, such as `4 :invoke`.
 fn names_process(line: &str) -> bool {
     let is_it = |(process, kind): (&str, &str)| {
         process.parse::<u32>().is_ok() && kind.strip_prefix(':').and_then(Kind::named).is_some()
@@ -69,7 +70,8 @@ fn no_operation(text: &str) -> Entry {
     ))
 }
 
-/// The maps of a text and what stands between them, with their lines. Brackets around the maps are passed over.
+/// Iterates over the maps in a text and any other text between them, with line numbers. Skips brackets around
+/// the maps.
 pub(super) fn maps(text: &str) -> impl Iterator<Item = (u32, Entry)> {
     let mut scanner = Scanner { text, at: 0, line: 1, rescanned: 0 };
     std::iter::from_fn(move || scanner.next_entry())
@@ -79,7 +81,7 @@ struct Scanner<'a> {
     text: &'a str,
     at: usize,
     line: u32,
-    /// How many bytes were parsed in vain, to be parsed again.
+    /// Total bytes consumed by failed parses, which error recovery scans again.
     rescanned: usize,
 }
 
@@ -103,7 +105,7 @@ impl Scanner<'_> {
             match rest.chars().next()? {
                 '{' => return Some((line, self.map())),
                 ';' => self.move_to(self.end_of_line(self.at)),
-                // `#_ #_ a b` discards both, so the parser has to see the first.
+                // `#_ #_ a b` discards both elements, so let the parser handle the nesting.
                 '#' if behind_hash.starts_with('_') => {
                     let mut parser = Parser::new(self.text, self.at + 2);
                     match parser.value() {
@@ -134,8 +136,8 @@ impl Scanner<'_> {
         }
     }
 
-    /// Goes on behind the first line of a broken entry, so that the next entries are not lost. To keep the time linear, it
-    /// goes on behind the error once as much as the whole text was parsed in vain.
+    /// Resumes scanning after the first line of a malformed entry, so that later entries are not lost. To
+    /// stay linear, resumes after the error's line instead once the rescanned bytes exceed the text length.
     fn recover(&mut self, error: usize, why: &str) -> Entry {
         self.rescanned += error - self.at;
         self.move_to(self.end_of_line(if self.rescanned > self.text.len() { error } else { self.at }));
@@ -143,7 +145,8 @@ impl Scanner<'_> {
     }
 
     fn other_text(&mut self, rest: &str) -> Entry {
-        // Neither format has such comments, so what is commented out in this way is not read as an operation either.
+        // Neither format has `#` or `//` comments, but an entry commented out this way must not be read as an
+        // operation.
         let is_comment = rest.starts_with('#') || rest.starts_with("//");
         let end = rest.find(|it| it == '\n' || it == '{' && !is_comment).unwrap_or(rest.len());
         let text = &rest[..end];

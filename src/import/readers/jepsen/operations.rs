@@ -1,4 +1,4 @@
-//! What each call does to which key, as notes of the trace.
+//! Determines the effect of each call on each key, and records the effects as notes in the trace.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,10 +12,11 @@ use super::edn::Edn;
 use super::pairing::Call;
 use super::step::{Function, Kind, Step, micro_operation};
 
-/// The key of a history that names none.
+/// The key name used for operations that specify no key.
 const ONLY_KEY: &str = "register";
 
-/// A step's value as key and value: `[key value]`, `[key [old new]]` or `[key old new]`.
+/// Splits a step's `:value` into a key and a value. Accepts `[key value]`, `[key [old new]]` and
+/// `[key old new]`.
 fn split(step: &Step) -> Option<(Edn, Edn)> {
     match (step.function?, step.value.items()) {
         (_, [key, ..]) if key.is_nil() || key.is_collection() => None,
@@ -26,13 +27,16 @@ fn split(step: &Step) -> Option<(Edn, Edn)> {
     }
 }
 
-/// Whether a call is a read that leaves its key to the answer.
+/// Returns whether a call is a read with a nil argument, so that any embedded key appears only in the
+/// response.
 fn is_bare_read(call: &Step) -> bool {
     call.is(Function::Read) && call.value.is_nil()
 }
 
-/// Whether the keys stand in the values. Where only writes and answers have pairs, these may as well be the values of one
-/// register, and a remark says which reading was taken.
+/// Returns whether the history embeds its keys in the values, as `[key value]`.
+///
+/// If only writes and responses have pairs, they could also be the values of a single register. A warning
+/// then states which interpretation was chosen.
 fn has_keys_in_values(steps: &[Step], calls: &[Call], caveats: &mut Caveats) -> bool {
     let is_plain =
         |step: &Step| matches!(step.function, Some(Function::Read | Function::Write | Function::Cas));
@@ -56,10 +60,10 @@ fn has_keys_in_values(steps: &[Step], calls: &[Call], caveats: &mut Caveats) -> 
     let Some(line) = bare_read.filter(|_| !is_stated) else { return !pairs.is_empty() };
     let keys: BTreeSet<&Edn> = pairs.iter().map(|(key, _)| key).collect();
     if keys.len() < 2 {
-        // Both readings give the same verdict, unless the key was read before it was written.
+        // Both interpretations give the same verdict, unless the key was read before it was written.
         return !finds_nil && pairs.iter().any(|(_, value)| value.is_nil());
     }
-    // A number that stands beside one value only may be its version or its time.
+    // A number that is paired with only one value may be that value's version or timestamp.
     let are_names = keys.iter().all(|key| matches!(key, Edn::Keyword(_) | Edn::Text(_) | Edn::Other(_)));
     let are_keys = !finds_nil && (are_names || pairs.iter().collect::<BTreeSet<_>>().len() > keys.len());
     caveats.warn(
@@ -78,7 +82,7 @@ fn has_keys_in_values(steps: &[Step], calls: &[Call], caveats: &mut Caveats) -> 
     are_keys
 }
 
-/// Moves the keys out of the values, if they stand there.
+/// Moves keys from `[key value]` pairs into each step's `key`, if the history uses that convention.
 pub(super) fn extract_keys(steps: &mut [Step], calls: &[Call], caveats: &mut Caveats) {
     if !has_keys_in_values(steps, calls, caveats) {
         return;
@@ -115,14 +119,14 @@ pub(super) fn extract_keys(steps: &mut [Step], calls: &[Call], caveats: &mut Cav
     }
 }
 
-/// What an operation does to one key.
+/// The effect of an operation on one key.
 struct Effect<'a> {
     function: Function,
     key: &'a Edn,
     value: &'a Edn,
 }
 
-/// A call and its answer, if it has one.
+/// An invocation and its response, if any.
 struct Operation<'a> {
     call: &'a Step,
     answer: Option<&'a Step>,
@@ -133,7 +137,8 @@ impl<'a> Operation<'a> {
         self.answer.filter(|answer| answer.kind == Kind::Ok)
     }
 
-    /// `None` if its function is unknown, or its value does not fit that.
+    /// Returns the operation's effect on each key, or `None` if its function is unknown or its value has the
+    /// wrong shape.
     fn effects(&self) -> Option<Vec<Effect<'a>>> {
         let (call, function) = (self.call, self.call.function?);
         let is_told = matches!(function, Function::Read | Function::Transaction) || !call.has_value;
@@ -149,7 +154,8 @@ impl<'a> Operation<'a> {
         }
     }
 
-    /// Reports what its entries state and its effects leave out.
+    /// Reports data in the operation's entries that is missing, ambiguous or ignored when computing its
+    /// effects.
     fn check(&self, caveats: &mut Caveats) {
         let (call, ok) = (self.call, self.ok());
         let other = ok.filter(|ok| ok.has_value && call.has_value && ok.value != call.value);
@@ -192,7 +198,7 @@ impl<'a> Operation<'a> {
     }
 }
 
-/// Reports what only the whole history shows.
+/// Checks each operation, and reports ambiguities that appear only across the whole history.
 fn check_all<'a>(all: impl Iterator<Item = Operation<'a>>, caveats: &mut Caveats) {
     let (mut has_appends, mut writes_collections, mut has_key) = (false, false, false);
     let (mut list_read, mut set_read, mut keyless) = (None, None, None);
@@ -237,12 +243,12 @@ fn check_all<'a>(all: impl Iterator<Item = Operation<'a>>, caveats: &mut Caveats
     }
 }
 
-/// Spells keys and values for notes, so that different ones stay different.
+/// Formats EDN keys and values for the trace, keeping distinct ones distinct.
 #[derive(Default)]
 struct Spelling<'a> {
     keys: BTreeMap<&'a Edn, String>,
     key_names: BTreeSet<String>,
-    /// The values that JSON lacks, which become strings.
+    /// The text of EDN values that have no JSON equivalent and are therefore encoded as strings.
     foreign: BTreeSet<String>,
 }
 
@@ -275,7 +281,8 @@ impl<'a> Spelling<'a> {
             Edn::List(items) => items.iter().map(|item| self.json(item)).collect(),
             Edn::Keyword(_) | Edn::Other(_) | Edn::Map(_) => value.to_string().into(),
             Edn::Text(text) => {
-                // A string that reads like a foreign value, in any number of quotes, gets one pair more.
+                // Add a pair of quotes to a string that collides with an EDN-only value, even if it is
+                // already quoted.
                 let mut inner =
                     std::iter::successors(Some(&**text), |it| it.strip_prefix('"')?.strip_suffix('"'));
                 if inner.any(|it| self.foreign.contains(it)) {
@@ -289,7 +296,7 @@ impl<'a> Spelling<'a> {
     }
 }
 
-/// Adds the notes of all calls. Each step is the event of the same place.
+/// Records every call as operation notes in the trace. Step `i` must correspond to event `i`.
 pub(super) fn add_notes(trace: &mut Trace, steps: &[Step], calls: &[Call], caveats: &mut Caveats) {
     let operation = |it: &Call| Operation { call: &steps[it.call], answer: it.answer.map(|it| &steps[it]) };
     check_all(calls.iter().map(operation), caveats);
@@ -310,7 +317,8 @@ pub(super) fn add_notes(trace: &mut Trace, steps: &[Step], calls: &[Call], cavea
         };
         let effects = operation.effects();
         let is_known = effects.is_some();
-        // Only a cas that failed by itself and without an error can be taken for a read.
+        // A failed cas counts as a read only if it is outside a transaction and has no error or changed
+        // value.
         let has_cause =
             failure.is_some_and(|it| it.has_error || it.value != call.value || !call.is(Function::Cas));
         let Some(effects) =
@@ -320,7 +328,8 @@ pub(super) fn add_notes(trace: &mut Trace, steps: &[Step], calls: &[Call], cavea
             trace.add_note(&Note { words: &words, is_refused: base.is_refused && is_known, ..base });
             continue;
         };
-        // Beside transactions a single operation is one too, or it would belong to one that is still open.
+        // If there are transactions, wrap single operations too, or they would join a transaction that is
+        // still open.
         if has_transactions {
             trace.add_note(&Note { words: "transaction", is_refused: false, ..base });
         }
@@ -329,7 +338,7 @@ pub(super) fn add_notes(trace: &mut Trace, steps: &[Step], calls: &[Call], cavea
                 (Function::Read, value) => (NoteKind::Read, value),
                 (Function::Cas, value) => (NoteKind::Cas, value),
                 (Function::Delete, _) => (NoteKind::Write, Json::Null),
-                // A transaction appends elements of a list, also where they are strings or lists.
+                // In a transaction, an append adds one list element, even if that is a string or list.
                 (Function::Append, value) if call.is(Function::Transaction) && !value.is_number() => {
                     (NoteKind::Append, Json::Array(vec![value]))
                 }

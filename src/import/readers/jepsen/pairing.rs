@@ -1,4 +1,5 @@
-//! Puts the steps of a history in order, supplies missing processes and calls, and pairs each call with its answer.
+//! Orders the steps of a history, fills in missing processes and invocations, and pairs each invocation with
+//! its response.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -9,17 +10,18 @@ use super::edn::Edn;
 use super::step::{Function, Kind, Step, micro_operation};
 use crate::limits::MAX_HOSTS;
 
-/// Times from here on are dates, in nanoseconds: no test runs for a hundred days.
+/// Nanosecond timestamps above this value are absolute dates, since no test runs for a hundred days.
 const MIN_DATE: u64 = 1 << 53;
 
-/// A client's call and its `:ok` or `:fail`, as places among the steps.
+/// The step indices of a client's invocation and of its `:ok` or `:fail` response.
 #[derive(Clone, Copy)]
 pub(super) struct Call {
     pub(super) call: usize,
     pub(super) answer: Option<usize>,
 }
 
-/// Sorts steps by their index, or else by their time: the files of several clients may have been concatenated.
+/// Sorts steps by `:index`, or else by `:time`, since the files of several clients may have been
+/// concatenated.
 pub(super) fn put_in_order(steps: &mut [Step], caveats: &mut Caveats) {
     let mut indices: Vec<Option<u64>> = steps.iter().map(|step| step.index).collect();
     indices.sort_unstable();
@@ -38,7 +40,8 @@ pub(super) fn put_in_order(steps: &mut [Step], caveats: &mut Caveats) {
     steps.iter_mut().for_each(|step| step.time = step.time.map(|time| time - first));
 }
 
-/// Makes each operation without a process a process of its own. Its answer is the next one that fits its call.
+/// Assigns a new process to each operation that has none. An invocation is paired with the next response that
+/// matches it.
 pub(super) fn name_processes(steps: &mut [Step], caveats: &mut Caveats) {
     let Some(first) = steps.iter().find(|step| step.process.is_empty()) else { return };
     if steps.iter().any(|step| step.is_of_client() && !step.process.is_empty()) {
@@ -61,13 +64,14 @@ pub(super) fn name_processes(steps: &mut [Step], caveats: &mut Caveats) {
             fitting.push(step.process.clone());
         }
         if count > MAX_HOSTS {
-            // The history is refused for its number of processes.
+            // The history will be rejected for having too many processes.
             return;
         }
     }
 }
 
-/// What a call and its answer have in common: all but the values read.
+/// Returns the data shared by an invocation and its response, for matching them: everything except the values
+/// read.
 fn request(step: &Step) -> Edn {
     let unread = |part: &Edn| match micro_operation(part) {
         Some((Function::Read, key, _)) => Edn::List(vec![key.clone()]),
@@ -81,7 +85,8 @@ fn request(step: &Step) -> Edn {
     Edn::List(vec![Edn::Text(step.does.clone()), step.key.clone(), value])
 }
 
-/// Gives each answer of a history without calls a call at the earliest possible place: behind its process's last answer.
+/// Synthesises invocations for a history that has only responses. Each is placed as early as possible,
+/// directly after its process's previous response.
 pub(super) fn with_calls(steps: &[Step]) -> Vec<Step> {
     let mut waiting: BTreeMap<&str, VecDeque<&Step>> = BTreeMap::new();
     for step in steps.iter().filter(|step| step.is_of_client()) {
@@ -97,7 +102,7 @@ pub(super) fn with_calls(steps: &[Step]) -> Vec<Step> {
     all
 }
 
-/// Puts in front the calls that were made before a history begins: those that are answered in it.
+/// Prepends the missing invocation for each client whose first entry is a response.
 pub(super) fn add_first_calls(steps: &mut Vec<Step>) {
     let mut seen = BTreeSet::new();
     let is_cut =
@@ -107,7 +112,7 @@ pub(super) fn add_first_calls(steps: &mut Vec<Step>) {
     steps.splice(..0, calls);
 }
 
-/// The calls of the clients. An answer without a call is unread.
+/// Pairs client invocations with their responses. A response without an invocation is added to `unread`.
 pub(super) fn pair(steps: &[Step], unread: &mut Unread, caveats: &mut Caveats) -> Vec<Call> {
     let (mut calls, mut open): (Vec<Call>, BTreeMap<&str, usize>) = Default::default();
     for (place, step) in steps.iter().enumerate().filter(|(_, step)| step.is_of_client()) {
@@ -121,7 +126,8 @@ pub(super) fn pair(steps: &[Step], unread: &mut Unread, caveats: &mut Caveats) -
             (Some(nth), _) => {
                 let call = &steps[calls[nth].call];
                 let has_two_keys = !call.key.is_nil() && !step.key.is_nil() && call.key != step.key;
-                // A transaction that is named after what it does is no transaction without its value.
+                // A transaction with `:f :read` or `:f :write` is recognised only by its value, which the
+                // response may lack.
                 if has_two_keys || call.function != step.function && !call.is(Function::Transaction) {
                     let why = "this answer has another :f or :key than the last call of its process; a process makes one \
                                call at a time";

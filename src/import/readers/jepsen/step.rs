@@ -1,19 +1,19 @@
-//! One entry of a history: a call or an answer, from a map or from a line of Jepsen's log.
+//! One entry of a history: an invocation or response, parsed from a map or a line of Jepsen's log.
 
 use super::edn::{Edn, Parser};
 use crate::text::times;
 
-/// What the text behind the value in a line of the log is called among the unused fields.
+/// The pseudo field name used to report unused text after the value in a log line.
 const TRAILING: &str = "(behind the value)";
 
-/// The `:type` of an entry.
+/// The `:type` of a Jepsen history entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     Invoke,
     Ok,
-    /// It did not happen.
+    /// The operation did not take effect.
     Fail,
-    /// It may have happened, or may still.
+    /// The outcome is unknown: the operation may have taken effect, or may still do so.
     Info,
 }
 
@@ -32,7 +32,7 @@ impl Kind {
     }
 }
 
-/// The functions that can be judged.
+/// The operation types that the consistency checker supports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Function {
     Read,
@@ -60,22 +60,23 @@ impl Function {
 #[derive(Clone, Debug)]
 pub(super) struct Step {
     pub(super) line: u32,
-    /// Empty if it names none.
+    /// The name of the process, or an empty string if the entry has none.
     pub(super) process: String,
     pub(super) kind: Kind,
-    /// Its `:f`, and the function of that name.
+    /// The operation name from the `:f` field. `function` is its parsed form, if supported.
     pub(super) does: Box<str>,
     pub(super) function: Option<Function>,
     pub(super) key: Edn,
     pub(super) value: Edn,
-    /// Whether it has a `:value` at all, which may be nil.
+    /// Whether the entry has a `:value` field, even if that is nil.
     pub(super) has_value: bool,
     pub(super) has_error: bool,
     pub(super) index: Option<u64>,
     pub(super) time: Option<u64>,
 }
 
-/// A part of a transaction, `[:r x 1]`, as function, key and value. A read may lack its value.
+/// Parses one operation of a transaction, such as `[:r x 1]`, into function, key and value. A read or delete
+/// may omit the value.
 pub(super) fn micro_operation(part: &Edn) -> Option<(Function, &Edn, &Edn)> {
     const NIL: &Edn = &Edn::Nil;
     let (Edn::Keyword(name) | Edn::Text(name) | Edn::Other(name), rest) = part.items().split_first()? else {
@@ -106,7 +107,8 @@ impl Step {
         }
     }
 
-    /// The step of a map and its unused fields; `None` if it lacks a type or a function.
+    /// Converts a map to a step and its unused fields. Returns `None` if `:type` is missing, or a client's
+    /// entry has no function.
     pub(super) fn of_map(line: u32, map: Edn) -> Option<(Self, Vec<(String, Edn)>)> {
         let Edn::Map(fields) = map else { return None };
         let (mut step, mut kind, mut unused) = (Self::new(line, Kind::Info), None, Vec::new());
@@ -132,7 +134,8 @@ impl Step {
         (!step.does.is_empty() || !step.is_of_client()).then_some((step, unused))
     }
 
-    /// The same of a line of the log: `INFO  jepsen.util - 4 :invoke :cas [1 2]`, with tabs or blanks between.
+    /// Parses a log line such as `INFO  jepsen.util - 4 :invoke :cas [1 2]` into a step and its unused
+    /// fields. Words may be separated by tabs or spaces.
     pub(super) fn of_line(line: u32, text: &str) -> Option<(Self, Vec<(String, Edn)>)> {
         let mut words = text.split_whitespace();
         let mut process = words.next()?;
@@ -160,7 +163,8 @@ impl Step {
         Some((step, is_unused.then(|| (TRAILING.to_owned(), Edn::Nil)).into_iter().collect()))
     }
 
-    /// A transaction need not name its function, or may be named after what it does: `:f :read, :value [[:r 1 nil]]`.
+    /// Sets `function`, detecting transactions by their value. A transaction's `:f` may be missing or
+    /// describe its contents, as in `:f :read, :value [[:r 1 nil]]`.
     fn find_function(&mut self) {
         let parts = self.value.items();
         let has_parts = !parts.is_empty() && parts.iter().all(|part| micro_operation(part).is_some());
@@ -170,7 +174,7 @@ impl Step {
         self.function = Function::named(&self.does);
     }
 
-    /// The nemesis, which injects faults, is no client.
+    /// Returns whether the step belongs to a client rather than the nemesis, Jepsen's fault injector.
     pub(super) fn is_of_client(&self) -> bool {
         self.process != "nemesis"
     }
@@ -179,7 +183,7 @@ impl Step {
         self.function == Some(function)
     }
 
-    /// `write 3`, and `ok: write 3` for the answer.
+    /// Returns the event label, such as `write 3` for an invocation or `ok: write 3` for its response.
     pub(super) fn says(&self) -> String {
         let mut says =
             if self.kind == Kind::Invoke { String::new() } else { format!("{}: ", self.kind.name()) };

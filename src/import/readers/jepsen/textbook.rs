@@ -1,15 +1,17 @@
-//! A history as textbooks write it: a line for each process, as in `P1: W(x)1 R(x)2`.
+//! Reads histories in textbook notation, with one line per process, as in `P1: W(x)1 R(x)2`.
 //!
 //! # What it does
-//! Reads `W(x)1`, `w(x,1)`, `write(x=1)` and `R(x) -> 1`. `NIL` or `⊥` is the value of a key that nobody has written. A process
-//! may have several lines, or be a row of a table. Dashes and arrows between operations are skipped, and so are a title and a caption.
+//! Accepts `W(x)1`, `w(x,1)`, `write(x=1)` and `R(x) -> 1`. `NIL` or `⊥` is the value of a key that has never
+//! been written. A process may span several lines or be a table row. Dashes and arrows between operations are
+//! ignored, as are a title and a caption.
 //!
 //! # What to look for
-//! Only the order within each process is known: how far right an operation stands means nothing. So every level can be judged
-//! except linearizability, which needs times. Write them behind every operation, as in `W(x)1 from 0 to 3`.
+//! Only the order within each process is known; horizontal position means nothing. Every consistency level
+//! can be checked except linearizability, which needs times. Add them after every operation, as in
+//! `W(x)1 from 0 to 3`.
 //!
 //! # Sources
-//! The notation is the usual one of courses on consistency models.
+//! The notation commonly used in courses on consistency models.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -33,23 +35,23 @@ pub(crate) const ENTRY: Format = Format {
     read,
 };
 
-/// How many lines decide whether a text is such a history.
+/// Number of lines sampled to recognise a textbook history.
 const MAX_PROBED: usize = 100;
 
-/// How many lines above and below the processes may be a title or a caption.
+/// Maximum number of title and caption lines around a history.
 const MAX_CAPTIONS: usize = 6;
 
-/// At how many dashes a value is tried to be cut.
+/// Maximum number of dashes at which a value is split when checking for an attached timeline.
 const MAX_DASHES: usize = 8;
 
-/// The lines that hold more than a comment or a rule between two processes.
+/// Iterates over the numbered lines, dropping comments, blank lines and horizontal rules.
 fn lines<'t>(text: &'t Text<'_>) -> impl Iterator<Item = (u32, &'t str)> + Clone {
     let bare = |(number, line): (u32, &'t str)| (number, line.split('#').next().unwrap_or(line).trim());
     Part::whole(text).lines().map(bare).filter(|(_, line)| line.contains(char::is_alphanumeric))
 }
 
-/// Every line begins like a process or is a caption, and one is read to its end. So a typo is reported, and a log with clocks is not
-/// taken.
+/// Returns whether every sampled line is a caption or starts like a process, and at least one parses
+/// completely. This lets typos be reported without accepting logs with clocks.
 fn recognise(text: &Text<'_>) -> bool {
     let probed = || lines(text).take(MAX_PROBED).map(|(_, line)| line);
     let others = || probed().filter(|line| process(line).is_none());
@@ -66,7 +68,8 @@ fn recognise(text: &Text<'_>) -> bool {
         && probed().filter_map(process).any(|(_, rest)| is_whole(rest))
 }
 
-/// The first mistake of a text that no format recognises, if it was meant as such a history.
+/// Returns the first syntax error in an unrecognised text, if the text looks like an attempt at a textbook
+/// history.
 pub(crate) fn first_refused(text: &Text<'_>) -> Option<BadLog> {
     let probed = || lines(text).take(MAX_PROBED).map(|(_, line)| line);
     let is_meant = probed().filter(|line| has_operation(line)).count() * 3 >= probed().count()
@@ -74,13 +77,13 @@ pub(crate) fn first_refused(text: &Text<'_>) -> Option<BadLog> {
     is_meant.then(|| listed(lines(text).take(MAX_PROBED), &mut Caveats::default(), |_, _| Ok(())).err())?
 }
 
-/// An operation with its line and its process.
+/// A line number, a process name and an operation.
 type Listed<'t> = (u32, &'t str, Operation<'t>);
 
-/// The times of a call and its answer.
+/// The invocation and response times of an operation, if given.
 type Span = Option<(u32, u32)>;
 
-/// Calls `take` with each operation.
+/// Parses the lines of a history, and calls `take` with each operation and its times.
 fn listed<'t>(
     lines: impl Iterator<Item = (u32, &'t str)>,
     caveats: &mut Caveats,
@@ -101,7 +104,7 @@ fn listed<'t>(
             caption = caption.or(has_begun.then_some((number, line)));
             continue;
         };
-        // It may begin a second history, which must not be merged with the first.
+        // The caption may start a second history, which must not be merged with the first.
         if let Some((number, line)) = caption.filter(|_| !rest.is_empty()) {
             return Err(bad(number, line, "stands between the processes, and a file holds one history"));
         }
@@ -110,7 +113,7 @@ fn listed<'t>(
             let found = rest;
             let operation = operation(&mut rest)
                 .ok_or_else(|| bad(number, found, "is no read or write with a key and a value"))?;
-            // `H: W1(x)1 R2(x)1` is a whole history.
+            // `H: W1(x)1 R2(x)1` is a whole history, not one process.
             if (name.starts_with('H') || name == "S")
                 && *first_index.get_or_insert(operation.index) != operation.index
             {
@@ -129,7 +132,8 @@ fn listed<'t>(
     Ok(())
 }
 
-/// Refuses a read that misses a write only by the case of its key or value, which would be judged as broken.
+/// Rejects a read whose key or value differs from a write's only in letter case, which would otherwise be
+/// reported as a consistency violation.
 fn check_case(all: &[Listed<'_>]) -> Result<(), BadLog> {
     let writes = || all.iter().filter(|(.., it)| it.is_write);
     let mut written: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
@@ -151,7 +155,8 @@ fn check_case(all: &[Listed<'_>]) -> Result<(), BadLog> {
     Ok(())
 }
 
-/// Refuses a value that a time line seems to have joined, as in `W(x)2-t`. One that is written and read with its dash is meant so.
+/// Rejects a value that seems to include part of a drawn timeline, as in `W(x)2-t`. Other values with a dash
+/// are accepted if they are both written and read.
 fn check_dashes(all: &[Listed<'_>]) -> Result<(), BadLog> {
     let uses = BTreeSet::from_iter(all.iter().map(|(.., it)| (it.key, it.value, !it.is_write)));
     for (number, _, Operation { key, value, .. }) in all.iter().filter(|(.., it)| !it.is_enclosed) {
@@ -176,7 +181,8 @@ fn check_dashes(all: &[Listed<'_>]) -> Result<(), BadLog> {
     Ok(())
 }
 
-/// Refuses `p1` or `P 1` beside `P1`, whose operations would lose their order.
+/// Rejects different spellings of one process name, such as `P1`, `p1` and `P 1`, which would lose the order
+/// of its operations.
 fn check_names(all: &[Listed<'_>]) -> Result<(), BadLog> {
     let mut spellings = BTreeMap::new();
     for (number, name, _) in all.iter().filter(|(_, name, _)| name.chars().count() > 1) {
@@ -190,7 +196,8 @@ fn check_names(all: &[Listed<'_>]) -> Result<(), BadLog> {
     Ok(())
 }
 
-/// Refuses times that only some operations have, or that leave the order of two operations open.
+/// Rejects times that are given for only some operations, leave the order of two operations ambiguous, or
+/// overlap within a process.
 fn check_times(all: &[Listed<'_>], spans: &[Span]) -> Result<(), BadLog> {
     let ends = BTreeSet::from_iter(spans.iter().flatten().map(|(_, end)| *end));
     let mut last_ends = BTreeMap::new();
@@ -241,7 +248,7 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     check_case(&all)?;
     check_dashes(&all)?;
     check_times(&all, &spans)?;
-    // Without times the processes run side by side, so that the order of their lines decides nothing.
+    // Without times, interleave the processes so that the order of their lines has no effect.
     placed.sort_by_cached_key(|(count, step)| (*count, step.kind == Kind::Ok));
     let steps: Vec<Step> = placed.into_iter().map(|(_, step)| step).collect();
     let mut trace = events(&steps)?;

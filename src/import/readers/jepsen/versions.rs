@@ -1,7 +1,8 @@
-//! Registers whose values have versions, as in Jepsen's test of etcd: `[nil 3]` is written, and `[1 3]` answered.
+//! Versioned registers, as in Jepsen's etcd test, where a write of `[nil 3]` returns `[1 3]`.
 //!
-//! The version is a part of the value: a 3 that was written again is another value. A write without an answer has no known
-//! version; if a read found its value in a version that no other write has, it gets that one.
+//! The version is treated as part of the value, so writing 3 again gives a different value. A write without a
+//! response has an unknown version. If a read saw its value with a version that no other write produced, the
+//! write is assigned that version.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -9,11 +10,11 @@ use super::edn::Edn;
 use super::pairing::Call;
 use super::step::{Function, Kind, Step};
 
-/// A value with its version, if that is known.
+/// A register value and its version, if known.
 #[derive(Clone, Copy)]
 struct Versioned<'a> {
     version: Option<i64>,
-    /// What a cas expects.
+    /// The expected old value of a compare-and-set, or `None` for other operations.
     old: Option<&'a Edn>,
     value: &'a Edn,
 }
@@ -31,7 +32,7 @@ impl<'a> Versioned<'a> {
         })
     }
 
-    /// The value as a history of plain registers has it.
+    /// Converts to the value format of ordinary registers, including the version if `has_versions` is set.
     fn plain(self, has_versions: bool) -> Edn {
         let pair = |back: i64, value: &Edn| match self.version {
             _ if value.is_nil() || !has_versions => value.clone(),
@@ -44,12 +45,12 @@ impl<'a> Versioned<'a> {
     }
 }
 
-/// Gives the calls the versions that the answers state, if the history has versions.
+/// Copies versions from responses to their invocations, if the history uses versioned registers.
 pub(super) fn settle(steps: &mut [Step], calls: &[Call]) {
     let is_read = |it: &Call| steps[it.call].is(Function::Read);
     let asked = |it: &Call| Versioned::of(&steps[it.call]);
     let told = |it: &Call| Some(&steps[it.answer?]).filter(|it| it.kind == Kind::Ok).map(Versioned::of);
-    // A read asks for `[nil nil]`.
+    // A versioned read is invoked with `[nil nil]`.
     let asks_version =
         |it: &Call| is_read(it) && asked(it).is_some_and(|it| it.version.is_none() && it.value.is_nil());
     let tells_version = |it: &Call| told(it).flatten().is_some_and(|it| it.version.is_some());
@@ -72,8 +73,8 @@ pub(super) fn settle(steps: &mut [Step], calls: &[Call]) {
     for &(value, version) in found.difference(&made) {
         free.entry(value).or_default().push_back(version);
     }
-    // Of two writes of one value, the one called first may as well have the first version. With a cas among them that does
-    // not hold, and values are compared without versions.
+    // Of two writes of the same value, the earlier one can safely get the lower version. This does not hold
+    // if one is a cas, so versions are then ignored.
     let is_silent = |it: &&Call| it.answer.is_none() && !is_read(it);
     let mut silent: BTreeMap<(&Edn, &Edn), Vec<bool>> = BTreeMap::new();
     for (call, own) in calls.iter().filter(is_silent).filter_map(|it| Some((it.call, asked(it)?))) {
@@ -92,7 +93,7 @@ pub(super) fn settle(steps: &mut [Step], calls: &[Call]) {
             .extend([call.call].into_iter().chain(call.answer).map(|step| (step, own.plain(has_versions))));
     }
     for (step, value) in changed {
-        // What a failed cas did not find has no version.
+        // The value that a failed cas expected has no version, so the failure cannot be used as a read.
         steps[step].has_error |= has_versions && steps[step].kind == Kind::Fail;
         steps[step].value = value;
     }

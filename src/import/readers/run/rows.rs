@@ -1,6 +1,6 @@
-//! The rows of an exported run, as they are read: the fields that are needed, the others passed over.
+//! Deserialisation types for the rows of an exported run. Fields that are not needed are ignored.
 //!
-//! Must not know how rows hang together.
+//! Must not depend on the relationships between rows.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -42,7 +42,7 @@ pub(super) struct Event<'a> {
     lamport: Option<u32>,
     #[serde(borrow, default)]
     vector: Option<&'a RawValue>,
-    /// Which clocks are what a log states.
+    /// Which of the clocks `lamport` and `vector` were taken from the original log rather than computed.
     #[serde(borrow, default)]
     stated: Option<Vec<&'a str>>,
     #[serde(borrow)]
@@ -50,7 +50,7 @@ pub(super) struct Event<'a> {
 }
 
 impl Event<'_> {
-    /// What a log states of its clocks: Lamport's, and the vector clock by names.
+    /// Returns the clocks from the original log: the Lamport clock, and the vector clock keyed by node name.
     pub(super) fn stated_clocks(&self) -> Option<(Option<u32>, BTreeMap<String, u32>)> {
         let stated = self.stated.as_ref()?;
         let vector = self.vector.filter(|_| stated.contains(&"vector"));
@@ -58,13 +58,13 @@ impl Event<'_> {
         Some((self.lamport.filter(|_| stated.contains(&"lamport")), vector))
     }
 
-    /// The messages that it received, where it is a receive.
+    /// Returns the IDs of the received messages. Only meaningful for a receive event.
     pub(super) fn all_received(&self) -> Vec<u32> {
         if self.received.is_empty() { self.message.into_iter().collect() } else { self.received.clone() }
     }
 }
 
-/// What a record says of the log from which it was made.
+/// The `log` member of an export: metadata about the originally imported log.
 #[derive(Deserialize)]
 pub(super) struct LogPart<'a> {
     #[serde(borrow)]
@@ -75,7 +75,7 @@ pub(super) struct LogPart<'a> {
     pub(super) remarks: Remarks,
 }
 
-/// What must be known of a message before its events are read.
+/// The fields of a message that are needed before the events can be read.
 #[derive(Clone, Copy, Deserialize)]
 pub(super) struct MessageHead<'a> {
     pub(super) id: u32,
@@ -146,7 +146,7 @@ pub(super) struct Belief<'a> {
     to_ns: Option<u64>,
 }
 
-/// A note of a node: its kind, what it says, and since and until when.
+/// Creates a node's trace note with the given kind, text and time range in nanoseconds.
 fn note(kind: NoteKind, node: u16, words: &str, from: u64, to: Option<u64>) -> Note<'_> {
     let (node, from, to) = (NodeId(node), TrueTime(from), to.map(TrueTime));
     Note { words, ..Note::new(kind, node, from, to) }
@@ -173,7 +173,7 @@ impl Belief<'_> {
     }
 }
 
-/// Reads a row.
+/// Deserialises one JSON row, removing the row-relative position from any error message.
 pub(super) fn read<'a, T: Deserialize<'a>>(row: &'a str) -> Result<T, String> {
     serde_json::from_str(row).map_err(|error| {
         let text = error.to_string();
@@ -181,12 +181,12 @@ pub(super) fn read<'a, T: Deserialize<'a>>(row: &'a str) -> Result<T, String> {
     })
 }
 
-/// The text of a field in quotes.
+/// Decodes a JSON string, or returns `None` for any other value.
 pub(super) fn name_of(text: &str) -> Option<String> {
     string(text).map(Cow::into_owned)
 }
 
-/// Bytes from their hexadecimal digits; what is no digit ends them.
+/// Decodes hexadecimal bytes, stopping at the first invalid digit.
 pub(super) fn bytes(digits: &str) -> Vec<u8> {
     let digit = |byte: u8| char::from(byte).to_digit(16).map(|digit| digit as u8);
     digits.as_bytes().chunks_exact(2).map_while(|pair| Some(digit(pair[0])? << 4 | digit(pair[1])?)).collect()
@@ -215,7 +215,7 @@ impl Fate<'_> {
 }
 
 impl Span<'_> {
-    /// The span, if its kind is known.
+    /// Converts the row to a trace span, or returns `None` if its kind is unknown.
     pub(super) fn span(&self) -> Option<sim::Span> {
         Some(sim::Span {
             kind: SpanKind::ALL.into_iter().find(|kind| kind.name() == self.kind)?,
@@ -226,7 +226,7 @@ impl Span<'_> {
         })
     }
 
-    /// What a node says that it does or has for a while, if it is that.
+    /// Converts a row of kind `stretch`, an activity or state reported by a node, to a trace note.
     pub(super) fn stretch(&self) -> Option<Note<'_>> {
         let node = self.nodes.first().filter(|_| self.kind == "stretch")?;
         Some(note(NoteKind::Stretch, *node, &self.what, self.from_ns, self.to_ns))

@@ -1,4 +1,4 @@
-//! Syntax and equality, against the examples and rules of EDN's specification.
+//! Tests of EDN parsing and equality against the rules and examples of the specification.
 
 use super::*;
 
