@@ -238,7 +238,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn payloads_are_read_up_to_what_is_no_digit() {
+    fn payload_decoding_stops_at_the_first_invalid_digit() {
         assert_eq!((bytes("00ff1"), bytes("0g"), bytes("é00")), (vec![0, 255], vec![], vec![]));
     }
 }

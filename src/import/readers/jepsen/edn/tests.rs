@@ -70,7 +70,7 @@ fn spellings_of_one_value_are_equal_and_different_values_are_not() {
 }
 
 #[test]
-fn json_has_one_kind_of_number_and_objects_without_order() {
+fn json_equality_ignores_number_format_and_key_order() {
     let expected = map(r#"{"a" 100 "b" [nil true "x"]}"#);
     for text in [
         r#"{"b":[null,true,"x"],"a":1e2}"#,
@@ -82,7 +82,7 @@ fn json_has_one_kind_of_number_and_objects_without_order() {
 }
 
 #[test]
-fn what_is_no_value_is_an_error() {
+fn malformed_or_too_deeply_nested_input_is_rejected() {
     let deep = ["[".repeat(100_000), "#_".repeat(100_000), "#a ".repeat(100_000)];
     let plain = ["", "[1", "[1}", "{:a}", "{:a 1 :a 2}", "\"a", "\"\\q\"", "\"\\ud83d\"", "#_1", "\\nothing"];
     for text in plain.into_iter().chain(deep.iter().map(String::as_str)) {
