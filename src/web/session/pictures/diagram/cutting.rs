@@ -1,6 +1,8 @@
-//! The cut: a popover that makes, moves and judges it, and its handles under the pointer.
+//! The controls for a cut through the run: a popover that creates, moves and evaluates it, and its draggable
+//! handles.
 //!
-//! Every handle has a number field, so that nothing needs a pointer. Must not know what makes a cut consistent.
+//! Each handle also has a number field, so no pointer is required. Must not depend on what makes a cut
+//! consistent.
 
 use lightcone_app::screen::{self, CutLane};
 use lightcone_app::{Model, Msg, Selection, ViewMsg};
@@ -14,17 +16,17 @@ use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
-/// The ids of the popover and of the button that opens it.
+/// The element ids of the cut popover and of the button that opens it.
 const IDS: (&str, &str) = ("cut", "cut-opener");
 
-/// The button that opens it.
+/// Builds the button that opens the cut popover.
 pub(super) fn opener() -> El {
     button("chip", || open(IDS))
         .attrs(&[("id", IDS.1), ("aria-haspopup", "dialog")])
         .text(say!("cutting.cut-dialog"))
 }
 
-/// The popover.
+/// Builds the popover for editing the cut.
 pub(super) fn popover(diagram: Diagram) -> El {
     let page = diagram.page;
     let cut = page.slow_part(screen::cut);
@@ -111,12 +113,12 @@ fn selected_event(model: &Model) -> Option<EventId> {
 }
 
 impl Diagram {
-    /// The lane whose handle of the cut is at a point of the screen.
+    /// Returns the node whose cut handle is at the screen position `at`.
     pub(super) fn handle_at(self, at: Point) -> Option<NodeId> {
         self.picture(|picture| picture.handle_at(at)).flatten()
     }
 
-    /// Moves the cut on a lane to a point of the screen.
+    /// Moves the cut on the lane of `node` to the screen position `at`.
     pub(super) fn drag_cut(self, node: NodeId, at: Point) {
         let value = self.picture(|picture| picture.frame.value(picture.frame.turned(at).x));
         let Some(value) = value else { return };
@@ -131,7 +133,7 @@ impl Diagram {
         }
     }
 
-    /// Cuts at the event that has the focus, or moves the cut on its lane.
+    /// Moves the cut by `by` events along the focused event's lane, or cuts at that event if `by` is `None`.
     pub(super) fn cut_by_key(self, by: Option<i32>) {
         let Some(event) = self.stop.get_untracked() else { return };
         let node = self.page.read(|model| model.trace().node(event));

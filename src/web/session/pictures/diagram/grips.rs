@@ -1,8 +1,8 @@
-//! What fingers take hold of: a grip at each lane's name, and one at each handle of the cut.
+//! Touch drag handles: one at each lane's name, and one at each handle of the cut.
 //!
-//! A finger that moves over the picture scrolls the page, so that what can be dragged has a place of 24 pixels where it
-//! does not. Each drag has its keys and its list besides: lanes move by Shift with an arrow or in the popover of lanes,
-//! and the cut by keys or its number fields. Must not know what a drag does.
+//! Dragging a finger over the picture scrolls the page, so each draggable item gets a 24-pixel area in which
+//! it does not. Every drag has alternatives: lanes move with Shift and an arrow key or in the lanes popover,
+//! and the cut moves by keyboard or with its number fields. Must not depend on what a drag does.
 
 use lightcone_diagram::Picture;
 use lightcone_diagram::shape::Point;
@@ -13,13 +13,14 @@ use crate::kit::el::{El, el, follow};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 
-/// How far the grip of a lane is from the edge where its name stands, in pixels.
+/// The distance of a lane's drag handle from the edge with the lane names, in pixels.
 const INSIDE: f64 = 12.0;
 
-/// A grip: whether it is that of a lane, and where its middle is on the screen, in pixels.
+/// A touch drag handle: whether it belongs to a lane rather than the cut, and the x and y of its centre in
+/// pixels.
 type Grip = (bool, i32, i32);
 
-/// The grips, for the box above the picture; nothing where no pointer is coarse.
+/// Builds the layer of touch drag handles over the picture. It is empty on devices without a coarse pointer.
 pub(super) fn grips(diagram: Diagram) -> El {
     let layer = el("div").class("grips").attr("aria-hidden", "true");
     if !dom::matches("(any-pointer: coarse)") {
@@ -29,7 +30,7 @@ pub(super) fn grips(diagram: Diagram) -> El {
         diagram.painted.track();
         diagram.picture(places).unwrap_or_default()
     });
-    // A grip stays the same element while it is dragged, or the finger would lose hold of it.
+    // A handle must keep its element during a drag, or the touch would be lost.
     let placed = move || part.get().into_iter().enumerate().collect::<Vec<_>>();
     layer.each(placed, |(place, grip)| (*place, grip.0), grip)
 }

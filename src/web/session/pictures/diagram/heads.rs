@@ -11,14 +11,14 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 
 impl Diagram {
-    /// The title, the axis, and the ways to lanes and table.
+    /// Builds the first toolbar: the title, the axis selector, and the search, cut, lanes and table buttons.
     pub(super) fn head(self) -> El {
         let axis = self.page.part(|model| (drawn_axis(model), model.view.view_as != ViewAs::Outside));
         let segment = |(value, name): (Axis, &'static str)| {
             let input = el("input")
                 .attrs(&[("type", "radio"), ("name", "axis")])
                 .prop_if("checked", move || axis.get().0 == value)
-                // No node has true time.
+                // A node cannot observe true time.
                 .has_by("disabled", move || axis.get().1 && value == Axis::TrueTime)
                 .on("change", move |_: web_sys::Event| self.page.send(Msg::Axis(value)));
             el("label").child(input).text(translate(name))
@@ -38,7 +38,8 @@ impl Diagram {
         el("div").class("pane-head").child(el("h2").text(say!("diagram.space-time-diagram"))).child(chips)
     }
 
-    /// What is selected and what lies in its cones, and the ways to see more or less.
+    /// Builds the second toolbar: the selected event with the sizes of its causal past and future, and the
+    /// zoom controls.
     pub(super) fn second_head(self) -> El {
         let selected = self.page.slow_part(|model| {
             if !matches!(model.view.selection, Selection::Event(_)) {
@@ -90,7 +91,8 @@ impl Diagram {
     }
 }
 
-/// What runs along the diagram: a node has no true time, so that its view goes by wall clocks.
+/// Returns the axis that is actually drawn. A node cannot observe true time, so its view uses wall clocks
+/// instead.
 fn drawn_axis(model: &Model) -> Axis {
     let view = View { axis: model.view.axis, view_as: model.view.view_as, ..View::new(1.0, 1.0) };
     view.drawn_axis()

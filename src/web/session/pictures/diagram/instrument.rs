@@ -1,4 +1,5 @@
-//! An instrument above the lanes: its canvas, its handles and targets, and its text twin. Knows no particular instrument.
+//! Shows an instrument above the lanes: its canvas, its drag handles and tap targets, and its text
+//! alternative. Does not depend on any particular instrument.
 
 use std::rc::Rc;
 
@@ -17,18 +18,19 @@ use crate::kit::painter::Painter;
 use crate::kit::prelude::*;
 use crate::session::page::gesture;
 
-/// The box in which an instrument has its natural size, in pixels. In a larger one it is magnified.
+/// The unscaled width and height of an instrument, in pixels. It is magnified in a larger container.
 const NATURAL: (f64, f64) = (1_040.0, 440.0);
 const NATURAL_TWINS: (f64, f64) = (1_040.0, 680.0);
 const NATURAL_TWIN_LANES: (f64, f64) = (820.0, 520.0);
 const MAX_LARGER: f64 = 2.0;
-/// The least side of a handle or a target, in pixels.
+/// The minimum width and height of a drag handle or tap target, in pixels.
 const SIDE: f64 = 24.0;
-/// How many key steps Page Up and Page Down take.
+/// The number of arrow key steps by which Page Up and Page Down move a handle.
 const PAGE: i64 = 5;
 
 impl Diagram {
-    /// The instrument. It gives `lanes`, the box below it, the share of the height that it leaves.
+    /// Builds the instrument's element, and assigns the remaining fraction of the height to `lanes`, the
+    /// element below it.
     pub(super) fn instrument(self, lanes: &El) -> El {
         let page = self.page;
         let canvas = el("canvas").attr("aria-hidden", "true");
@@ -201,7 +203,7 @@ impl Diagram {
                     .attr_by("data-badge", move || badge.get().map(|badge| badge.sign().to_owned()))
                     .class("instrument-target loses")
                     .attr("data-message", &super::targets::id_of(name))
-                    // The focus stays on the message, whose fields this button may be part of.
+                    // Keep the focus on the message, because this button may be part of its expanded fields.
                     .on("mousedown", move |event: MouseEvent| event.prevent_default())
                     .on("click", tap)
                     .on("blur", move |event: FocusEvent| self.release_pointed(&event))
@@ -217,12 +219,13 @@ impl Diagram {
                 .on("click", move |_: MouseEvent| page.change(|model| debugger::go_to_event(model, event))),
             Action::Point(hit) => {
                 let clicked = button.clone();
-                // Not at once: a browser tells of the lost focus while the element is being removed.
+                // Deferred, because browsers fire `blur` while the element is being removed.
                 let point = move |hit| {
                     dom::when_settled(move || page.send(Msg::Instrument(InstrumentMsg::Point(hit))));
                 };
                 button
-                    // Not `pointerenter`: a message that flies under a resting pointer must not stop time.
+                    // Not `pointerenter`: a message that passes under a stationary pointer must not pause
+                    // playback.
                     .on("pointermove", move |_: PointerEvent| point(Some(hit)))
                     .on("click", move |_: MouseEvent| {
                         clicked.focus();
@@ -231,7 +234,7 @@ impl Diagram {
                     .on("focus", move |_: FocusEvent| point(Some(hit)))
                     .on("blur", move |event: FocusEvent| self.release_pointed(&event))
                     .on("pointerleave", move |event: PointerEvent| {
-                        // What was clicked stays open until it loses the focus.
+                        // A clicked target stays open until it loses the focus.
                         if event.pointer_type() != "touch" && !own.raw().matches(":focus").unwrap_or(false) {
                             point(None);
                         }
@@ -240,7 +243,8 @@ impl Diagram {
         }
     }
 
-    /// Lets time pass again, unless the focus moves on to the button that loses a message.
+    /// Clears the hovered target so that playback resumes, unless the focus is moving to the button that
+    /// drops a message.
     fn release_pointed(self, event: &FocusEvent) {
         let next = event.related_target().and_then(|it| it.dyn_into::<web_sys::Element>().ok());
         if !next.is_some_and(|it| it.matches(".loses").unwrap_or(false)) {
@@ -249,12 +253,12 @@ impl Diagram {
     }
 }
 
-/// A part of the instrument that was drawn last, or the default while there is none.
+/// Applies `of` to the last drawn instrument, or returns the default value if there is none.
 fn part<T: Default>(drawn: Memo<Option<Result<Instrument, String>>>, of: impl Fn(&Instrument) -> T) -> T {
     drawn.with(|drawn| drawn.as_ref().and_then(|drawn| drawn.as_ref().ok()).map(&of).unwrap_or_default())
 }
 
-/// Keeps an element on an area of the drawing.
+/// Keeps `element` positioned over an area of the drawing, enlarged to the minimum target size.
 fn place(element: &El, area: impl Fn() -> Rect + 'static) {
     let element = element.clone();
     follow(move || {

@@ -1,6 +1,7 @@
-//! Walking the diagram by keys: along a lane, to the next lane, along a message.
+//! Keyboard navigation in the diagram: along a lane, across lanes, and along a message.
 //!
-//! The focus is on one event, which is a button above the picture. Must not know how the picture looks.
+//! The focused event is represented by a button over the picture. Must not depend on how the picture is
+//! drawn.
 
 use lightcone_app::screen::{Eyes, is_visible};
 use lightcone_app::{Model, Msg, Selection, ViewMsg};
@@ -17,7 +18,7 @@ use crate::kit::prelude::*;
 use crate::session::pictures::menus::Target;
 
 impl Diagram {
-    /// Selects an event, and takes the debugger there.
+    /// Selects `event`, and moves the debugger to it if the debugger is open.
     pub(super) fn select(self, event: EventId) {
         self.page.send(Msg::Select(Selection::Event(event)));
         if self.page.read(lightcone_app::debugger::is_open) {
@@ -25,7 +26,7 @@ impl Diagram {
         }
     }
 
-    /// A key was pressed with the focus in the diagram.
+    /// Handles a key press while the diagram has the focus.
     pub(super) fn on_key(self, event: &KeyboardEvent) {
         let singles = self.page.has_single_keys.get_untracked();
         if event.key() == "Escape" && self.has_tip() {
@@ -63,13 +64,14 @@ impl Diagram {
             Command::Fit => self.fit(),
             Command::PanBack => self.pan(false),
             Command::PanOn => self.pan(true),
-            // All others belong elsewhere.
+            // Other commands are handled elsewhere.
             _ => return,
         }
         event.prevent_default();
     }
 
-    /// Moves the focus to where `next` leads; the first key brings it to the selected event, or to the last.
+    /// Moves the focus to the event that `next` returns. The first key press focuses the selected event, or
+    /// else the last event.
     fn walk(self, next: impl FnOnce(Self, &Model, EventId) -> Option<EventId>) {
         let to = self.page.read(|model| match self.stop.get_untracked() {
             Some(at) if is_visible(model, at) => next(self, model, at),
@@ -80,7 +82,7 @@ impl Diagram {
         }
     }
 
-    /// Where the focus begins.
+    /// Returns the event to focus initially: the selected one if it is shown, or else the last one shown.
     fn start(self, model: &Model) -> Option<EventId> {
         let lanes = self.lanes();
         let eyes = Eyes::of(model);
@@ -93,12 +95,12 @@ impl Diagram {
         selected.or_else(|| model.trace().events().rev().find(is_shown))
     }
 
-    /// Puts the focus on an event and brings it into sight.
+    /// Focuses `event` and scrolls it into view.
     pub(super) fn focus(self, event: EventId) {
         self.stop.set(Some(event));
         self.is_focused.set(true);
         self.reveal(event);
-        // The button is made first, and gets its name from the picture that is painted with it.
+        // Wait until the button exists and has got its label from the repainted picture.
         dom::when_settled(|| {
             if let Some(stop) = dom::by_id("event-stop") {
                 dom::focus(&stop);
@@ -106,7 +108,7 @@ impl Diagram {
         });
     }
 
-    /// The lanes that are shown, scrolled out of sight or not.
+    /// Returns the nodes whose lanes are drawn, including lanes that are scrolled out of view.
     pub(super) fn lanes(self) -> Vec<NodeId> {
         self.page.read(|model| {
             let (lanes, look) = (model.view.drawn_lanes(), model.view.drawn_look());
@@ -125,7 +127,7 @@ impl Diagram {
         self.kept.with_value(|kept| across((model.trace(), kept.cache.index()), &lanes, &sees, at, by))
     }
 
-    /// The lane of the event in focus, or of what is selected.
+    /// Returns the node of the focused event, or else of the selection.
     fn lane_in_focus(self) -> Option<NodeId> {
         self.page.read(|model| {
             let stop = self.stop.get_untracked().filter(|event| event.index() < model.trace().len());
@@ -139,7 +141,7 @@ impl Diagram {
         }
     }
 
-    /// Opens the menu of a lane where its name stands.
+    /// Opens the focused lane's menu next to the lane's name.
     fn lane_menu(self) {
         let Some(node) = self.lane_in_focus() else { return };
         let place = self.picture(|picture| {
@@ -151,7 +153,8 @@ impl Diagram {
         self.menus.open(Target::Lane(node), stage.left() + at.x, stage.top() + at.y);
     }
 
-    /// To the other end of the message. One that has no other end yet is selected, so that it tells why.
+    /// Moves the focus to the other end of the focused event's message. If there is none yet, selects the
+    /// message so that the inspector explains why.
     fn follow_message(self) {
         let Some(at) = self.stop.get_untracked() else { return self.walk(|_, _, at| Some(at)) };
         let (message, other) = self.page.read(|model| {
@@ -171,14 +174,14 @@ impl Diagram {
     }
 }
 
-/// The event that comes so many places behind another on its lane.
+/// Returns the event `by` positions after `at` on the same lane. A negative `by` goes backwards.
 pub(super) fn along(trace: &Trace, index: &Index, at: EventId, by: isize) -> Option<EventId> {
     let lane = index.lane(trace, trace.node(at));
     let place = lane.binary_search(&at.0).ok()?.checked_add_signed(by)?;
     lane.get(place).map(|event| EventId(*event))
 }
 
-/// The event that stands nearest on the next lane that has any.
+/// Returns the visible event closest to `at` on the next lane, in direction `by`, that has any.
 pub(super) fn across(
     (trace, index): (&Trace, &Index),
     lanes: &[NodeId],
@@ -200,7 +203,8 @@ pub(super) fn across(
     }
 }
 
-/// What a key means where time runs down: the arrows keep pointing to where they lead.
+/// Remaps a keyboard command for a vertical time axis, so that each arrow key still moves in the direction it
+/// points.
 pub(super) fn turned(command: Command, is_vertical: bool) -> Command {
     match command {
         Command::EventBefore if is_vertical => Command::LaneAbove,

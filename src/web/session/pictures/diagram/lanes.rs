@@ -1,6 +1,6 @@
-//! Which lanes and which marks the diagram shows: a popover with a checkbox for each.
+//! The popover that selects which lanes and overlays the diagram shows, with a checkbox for each.
 //!
-//! Must not know what a lane looks like.
+//! Must not depend on how a lane is drawn.
 
 use lightcone_app::{Msg, ViewMsg};
 use lightcone_diagram::overlays;
@@ -13,17 +13,17 @@ use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
-/// The ids of the popover and of the button that opens it.
+/// The element ids of the lanes popover and of the button that opens it.
 const IDS: (&str, &str) = ("lanes", "lanes-opener");
 
-/// The button that opens it.
+/// Builds the button that opens the lanes popover.
 pub(super) fn opener() -> El {
     button("chip", || open(IDS))
         .attrs(&[("id", IDS.1), ("aria-haspopup", "dialog")])
         .text(say!("lanes.lanes-dialog"))
 }
 
-/// Opens a popover below its button.
+/// Opens a popover below its button, given the element ids of both.
 pub(super) fn open((popover, opener): (&str, &str)) {
     if let (Some(popover), Some(opener)) = (dom::by_id(popover), dom::by_id(opener))
         && popover.show_popover().is_ok()
@@ -33,7 +33,7 @@ pub(super) fn open((popover, opener): (&str, &str)) {
     }
 }
 
-/// The popover.
+/// Builds the popover for choosing lanes, layout options and overlays.
 pub(super) fn popover(diagram: Diagram) -> El {
     let page = diagram.page;
     let nodes = page.slow_part(|model| {

@@ -1,4 +1,5 @@
-//! The controls of a counterexample's narration: the previous and next sentence, and the list of all.
+//! The controls of a counterexample's narration: buttons for the previous and next sentence, and a list of
+//! all sentences.
 
 use lightcone_app::{LessonMsg, Msg, screen};
 use lightcone_course::scenes::sandbox::Sentence;
@@ -8,18 +9,18 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// The id of the list that opens from the caption.
+/// The element id of the popover that lists the narration's sentences.
 const LIST: &str = "narration";
 
 fn go(page: Page, nth: usize) {
     page.send(Msg::Guide(LessonMsg::Sentence(nth)));
-    // In one column the debugger would take the place of these buttons.
+    // In the one-column layout, the debugger would replace these buttons.
     if !page.is_one_column.get_untracked() && !page.is_compact.get_untracked() {
         page.change(lightcone_app::debugger::open);
     }
 }
 
-/// The buttons beside the caption, which shows the sentence.
+/// Builds the narration buttons, which go beside the caption that shows the current sentence.
 pub(super) fn controls(page: Page) -> El {
     let place = page.part(|model| (screen::sentences_told(model), screen::sentences(model).len()));
     let before = page.part(screen::sentence_before);
@@ -39,7 +40,8 @@ pub(super) fn controls(page: Page) -> El {
     el("div").class("narration-controls").children([back, count, next, all])
 }
 
-/// All sentences, each leading to its turn; empty without a narration.
+/// Builds the list of the narration's sentences, each of which seeks to its turn. The list is empty if there
+/// is no narration.
 pub fn list(page: Page, is_popover: bool) -> El {
     let story =
         page.slow_part(|model| screen::story(model).iter().map(|it| it.1.clone()).collect::<Vec<_>>());
@@ -72,7 +74,8 @@ pub fn list(page: Page, is_popover: bool) -> El {
         })
 }
 
-/// An item for each sentence of a story's short form. The handlers between it and the next unfold below it.
+/// Builds a list item for each main sentence of `story`. The minor sentences that follow it, about other
+/// handler calls, are collapsed below it.
 fn story_items(story: &[Sentence], button_at: &dyn Fn(usize) -> El) -> Vec<El> {
     let line = |&(place, sentence): &(usize, &Sentence)| {
         let Sentence { text, changes, .. } = sentence;

@@ -1,7 +1,8 @@
-//! The odds of a claim below the lanes: from each turn, the share of sampled futures that do not break it, and the event that made the difference.
+//! The strip below the lanes that shows a claim's odds. For each turn it plots the fraction of sampled
+//! futures that do not violate the claim, and it names the decisive event.
 //!
-//! They are worked out a turn at a time, between frames, and drawn on the picture's own axis as they come. Must not know what is
-//! claimed.
+//! The odds are computed one turn at a time between frames, and drawn along the picture's axis as they
+//! arrive. Must not depend on what the claim states.
 
 use std::time::Duration as Wait;
 
@@ -21,33 +22,33 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// What is known so far.
+/// The odds that have been computed so far.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Known {
-    /// The claim in words.
+    /// The text of the claim.
     claim: &'static str,
     points: Vec<Point>,
     jump: Option<Jump>,
     is_done: bool,
 }
 
-/// How much room the strip and its sentence take below the lanes, in pixels, and how much the legend takes
-/// below them.
+/// The height reserved below the lanes for the odds strip and its sentence, and the height of the legend
+/// below those, in pixels.
 const ROOM: f64 = 96.0;
 const OFF: f64 = 18.0;
 
-/// How much room must be left below the lanes, which is none unless odds are asked for.
+/// Returns the height to reserve below the lanes, which is 0 unless odds have been requested.
 pub(super) fn room(page: Page, model: &Model) -> f64 {
     let asked =
         screen::odds_asked(model).or(page.odds.get_untracked()).and_then(|claim| model.scene().claim(claim));
     asked.map_or(0.0, |_| ROOM)
 }
 
-/// The strip, if odds are asked for.
+/// Builds the odds strip, which is hidden unless odds have been requested.
 pub(crate) fn odds(diagram: Diagram) -> El {
     let known = RwSignal::new(Known::default());
     let wanted = asked(diagram);
-    // What is being worked out; another question ends it.
+    // Identifies the current computation. A new request cancels it.
     let question = StoredValue::new(0_u32);
     follow(move || {
         question.update_value(|it| *it += 1);
@@ -80,7 +81,8 @@ pub(crate) fn odds(diagram: Diagram) -> El {
     place
 }
 
-/// The claim whose odds are asked for, and how far the run has come.
+/// Returns a memo of the id of the claim whose odds are requested, and the current turn. It is `None` during
+/// playback.
 fn asked(diagram: Diagram) -> Memo<Option<(&'static str, u64)>> {
     let page = diagram.page;
     let now = page.part(|model| {
@@ -94,7 +96,7 @@ fn asked(diagram: Diagram) -> Memo<Option<(&'static str, u64)>> {
     })
 }
 
-/// Works out one turn more, lets the browser paint, and goes on.
+/// Computes the odds one turn at a time, yielding to the browser in between, until done or cancelled.
 fn work(mut odds: Odds, claim: &'static str, known: RwSignal<Known>, question: StoredValue<u32>, own: u32) {
     let next = move || {
         if question.try_get_value() != Some(own) {
@@ -110,18 +112,18 @@ fn work(mut odds: Odds, claim: &'static str, known: RwSignal<Known>, question: S
     set_timeout(next, Wait::ZERO);
 }
 
-/// The share of the futures that do not break the claim.
+/// Returns the fraction of sampled futures that do not violate the claim, given the number that do.
 fn unbroken(broken: u32) -> Ratio {
     Ratio::per_million((FUTURES - broken) * 1_000_000 / FUTURES)
 }
 
-/// The labels of the strip's three lines.
+/// Builds the labels of the strip's 0%, 50% and 100% lines.
 fn scale() -> El {
     let label = |share| el("span").text(&percent(Ratio::percent(share)));
     el("div").class("odds-scale").attr("aria-hidden", "true").children([100, 50, 0].map(label))
 }
 
-/// A bar from each turn that is known to the next, as high as the odds.
+/// Builds one bar per computed turn. A bar extends to the next computed turn, and its height shows the odds.
 fn bars(diagram: Diagram, known: &Known) -> Vec<El> {
     let now = diagram.page.read(Model::shown_now);
     let places = |picture: &Picture| -> Vec<(f64, f64, u32)> {
@@ -141,7 +143,7 @@ fn bars(diagram: Diagram, known: &Known) -> Vec<El> {
     diagram.picture(places).unwrap_or_default().into_iter().map(bar).collect()
 }
 
-/// What has made the difference, and how the odds stood.
+/// Builds the sentence that names the decisive event, with the odds before and after it.
 fn said(diagram: Diagram, known: &Known) -> Vec<El> {
     if !known.is_done {
         return vec![el("p").class("muted").text(say!("odds.counting"))];

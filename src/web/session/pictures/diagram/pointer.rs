@@ -1,6 +1,7 @@
-//! The diagram under mouse, pen and fingers: drag to pan, wheel or pinch to zoom, click to select.
+//! Mouse, pen and touch input for the diagram: drag to pan, wheel or pinch to zoom, click to select.
 //!
-//! All of it can be done by keys or buttons too. Must not know what a picture is made of; it asks what is hit.
+//! Each gesture also has a key or button. Must not depend on the picture's structure, and uses hit testing
+//! instead.
 
 use lightcone_app::{Axis, NetworkMsg};
 use lightcone_app::{LessonMsg, Msg, Selection, ViewMsg, tap_loses};
@@ -22,10 +23,10 @@ use crate::kit::prelude::*;
 use crate::session::page::gesture;
 use crate::session::pictures::menus::Target;
 
-/// How far a pointer may stray and still mean a click, in pixels.
+/// The maximum distance that a pointer may move during a click, in pixels.
 const CLICK: f64 = 4.0;
 
-/// How near to an arrow's head a drag takes hold of its arrival, in pixels.
+/// The maximum distance from an arrowhead at which a drag grabs that message's arrival, in pixels.
 const ARRIVAL: f64 = 20.0;
 
 /// A pointer that is pressed.
@@ -35,28 +36,28 @@ struct Finger {
     at: Point,
 }
 
-/// The pointers that are pressed, and whether they have moved since.
+/// The pressed pointers, and whether they have moved since being pressed.
 #[derive(Debug, Default)]
 pub(super) struct Fingers {
     all: Vec<Finger>,
     start: Point,
     has_moved: bool,
-    /// The lane whose handle of the cut is dragged.
+    /// The node whose cut handle is being dragged, if any.
     handle: Option<NodeId>,
-    /// The lane whose name is dragged.
+    /// The node whose lane is being dragged by its name, if any.
     name: Option<NodeId>,
-    /// The message whose arrival is dragged, and when it arrives without a delay, in nanoseconds.
+    /// The message whose arrival is being dragged, and its undelayed arrival time in nanoseconds.
     arrival: Option<(MessageRef, f64)>,
 }
 
-/// The listeners of the box above the picture share these.
+/// The state shared by the pointer listeners of a picture's overlay.
 #[derive(Clone, Copy)]
 pub(super) struct Pointers {
     diagram: Diagram,
     fingers: StoredValue<Fingers>,
-    /// The box whose listeners they are.
+    /// The overlay element to which the listeners are attached.
     stage: StoredValue<El, LocalStorage>,
-    /// The picture of another run, if that is its box.
+    /// The compared run's picture that the overlay covers, or `None` for the current run's picture.
     beside: Option<Tile>,
 }
 
@@ -66,7 +67,7 @@ impl Pointers {
         Self { diagram, fingers, stage: diagram.stage, beside: None }
     }
 
-    /// Those of the picture of another run, which is moved together with this one.
+    /// Creates the pointer state for a compared run's picture, which pans and zooms together with `diagram`.
     pub(super) fn beside(diagram: Diagram, stage: El, tile: Tile) -> Self {
         Self { stage: StoredValue::new_local(stage), beside: Some(tile), ..Self::new(diagram) }
     }
@@ -103,7 +104,7 @@ impl Pointers {
         let change =
             self.fingers.try_update_value(|fingers| fingers.move_to(event.pointer_id(), at)).flatten();
         let Some(change) = change else { return };
-        // Only now, so that a click stays a click for whatever lies below.
+        // Capture only once a drag has begun, so that a click still reaches the element under the pointer.
         self.stage.with_value(|stage| stage.raw().set_pointer_capture(event.pointer_id()).ok());
         self.diagram.point_at(None);
         if let Some(node) = self.fingers.with_value(|fingers| fingers.handle) {
@@ -116,7 +117,7 @@ impl Pointers {
             self.diagram.hold(true);
             return self.diagram.drag_arrival(name, due, at);
         }
-        // A step frames its picture.
+        // A lesson step fixes the visible time range, so only the lanes scroll.
         if self.diagram.is_guided {
             return self.diagram.drag(0.0, self.diagram.on_axis(Point::new(change.x, change.y)).y);
         }
@@ -135,7 +136,7 @@ impl Pointers {
             was_pressed && fingers.all.is_empty() && !fingers.has_moved
         });
         match self.beside {
-            // A long press that has opened a menu is no tap.
+            // A long press that has opened a menu is not a tap.
             _ if is_click != Some(true) || event.default_prevented() => {}
             Some(tile) => tile.choose(self.point(event)),
             None if self.tap(event) => {}
@@ -148,7 +149,8 @@ impl Pointers {
         self.fingers.update_value(|fingers| fingers.all.retain(|finger| finger.id != event.pointer_id()));
     }
 
-    /// Keeps a finger that has taken an arrival from scrolling the page. While the run plays, no grip does that.
+    /// Prevents a finger that is dragging a message's arrival from scrolling the page. During playback there
+    /// is no drag handle to prevent that.
     pub(super) fn touch_moved(self, event: Event) {
         if self.fingers.with_value(|fingers| fingers.arrival.is_some()) {
             crate::shell::host_page::keep_drag(event);
@@ -159,8 +161,8 @@ impl Pointers {
         self.diagram.point_at(None);
     }
 
-    /// The wheel zooms, or scrolls the lanes where they need it; sideways or with Shift it pans, with Ctrl, or
-    /// pinching on a touch pad, it always zooms.
+    /// Handles the mouse wheel, which zooms, or scrolls the lanes if they overflow. Scrolling sideways or
+    /// with Shift pans. Ctrl or a touchpad pinch always zooms.
     pub(super) fn wheel(self, event: &WheelEvent) {
         let Some(frame) = self.diagram.picture(|picture| picture.frame) else { return };
         let scale = if event.delta_mode() == WheelEvent::DOM_DELTA_PIXEL { 1.0 } else { 24.0 };
@@ -171,7 +173,7 @@ impl Pointers {
         }
         event.prevent_default();
         if event.ctrl_key() || (x == 0.0 && !event.shift_key() && !has_more_lanes) {
-            // A notch of a wheel is about 100.
+            // One notch of a mouse wheel is a delta of about 100.
             let factor = libm::pow(2.0, (y / 200.0).clamp(-2.0, 2.0));
             self.diagram.zoom_at(factor, self.diagram.on_axis(self.point(event)).x);
         } else if event.shift_key() && x == 0.0 {
@@ -182,7 +184,7 @@ impl Pointers {
         }
     }
 
-    /// The menu of what is below the pointer, if it has one.
+    /// Opens the context menu of the lane or in-flight message under the pointer, if any.
     pub(super) fn menu(self, event: &MouseEvent) {
         if let Some(Hit::Node(node)) = self.diagram.hit(self.point(event)) {
             self.open(Target::Lane(node), event);
@@ -191,7 +193,8 @@ impl Pointers {
         }
     }
 
-    /// Opens the menu of what was tapped. One that opened when the pointer went up would be dismissed by this click.
+    /// Opens the menu of the clicked item. A menu opened earlier, on `pointerup`, would be dismissed by this
+    /// click.
     pub(super) fn clicked(self, event: &MouseEvent) {
         if event.detail() == 0 || self.fingers.with_value(|fingers| fingers.has_moved) {
             return;
@@ -210,24 +213,26 @@ impl Pointers {
         }
     }
 
-    /// The message below the pointer, if a tap selects it and offers to lose it.
+    /// Returns the message under the pointer, if the tap has selected it and should offer to drop it.
     fn offered_at(self, event: &MouseEvent) -> Option<MessageRef> {
         let Some(Hit::Message(message, copy)) = self.diagram.hit(self.point(event)) else { return None };
         self.diagram.page.read(|model| {
             let is_free = model.is_network() && model.others().is_empty() && !tap_loses(model);
-            // A tap that has answered a question has selected no message.
+            // A tap that answered a question has not selected a message.
             let is_offered =
                 is_free && !event.shift_key() && model.view.selection == Selection::Message(message);
             is_offered.then(|| model.trace().message_ref(message, copy))
         })
     }
 
-    /// Where the learner orders the messages, a tap offers more than losing one.
+    /// Returns whether tapping a message opens a menu instead of just dropping it, as it does when the
+    /// learner chooses the delivery order.
     fn has_packet_menus(self) -> bool {
         self.diagram.page.read(|model| model.beat().is_some())
     }
 
-    /// A tap on a card, or one that loses a message; says whether it was one. With Shift a message is only selected.
+    /// Handles a tap that hits a card or drops a message, and returns whether the tap was consumed. With
+    /// Shift, a message is only selected.
     fn tap(self, event: &MouseEvent) -> bool {
         let (diagram, page, at) = (self.diagram, self.diagram.page, self.point(event));
         if diagram.card_at(at).is_some() {
@@ -243,7 +248,7 @@ impl Pointers {
         name.map(|name| gesture::tap(page, name, event)).is_some()
     }
 
-    /// The message on its way that is below the pointer.
+    /// Returns the in-flight message under the pointer, if any.
     fn flight_at(self, event: &MouseEvent) -> Option<MessageRef> {
         let Some(Hit::Message(message, copy)) = self.diagram.hit(self.point(event)) else { return None };
         let flights = self.diagram.page.read(|model| model.engine().in_flight());
@@ -251,7 +256,7 @@ impl Pointers {
         flights.iter().find(is_it).map(|flight| flight.name)
     }
 
-    /// Opens its menu, if there is one.
+    /// Opens the menu of the in-flight message under the pointer, if any.
     fn packet(self, event: &MouseEvent) {
         if let Some(name) = self.flight_at(event) {
             self.open(Target::Packet(name), event);
@@ -263,14 +268,14 @@ impl Pointers {
         self.diagram.menus.open(target, f64::from(event.client_x()), f64::from(event.client_y()));
     }
 
-    /// Where an event of the pointer is in the picture.
+    /// Returns the position of a pointer event in the picture's coordinates.
     fn point(self, event: &MouseEvent) -> Point {
         let (x, y) = self.stage.with_value(|stage| dom::point_in(stage.raw(), event));
         Point::new(x, y)
     }
 }
 
-/// What fingers have asked for by moving.
+/// The pan and zoom that result from a pointer movement.
 #[derive(Clone, Copy, Debug)]
 struct Change {
     x: f64,
@@ -280,7 +285,8 @@ struct Change {
 }
 
 impl Fingers {
-    /// One finger drags; two drag by their middle and zoom by their distance.
+    /// Moves pointer `id` to `at` and returns the resulting pan and zoom. One pointer pans. Two pan by their
+    /// midpoint and zoom by their distance.
     fn move_to(&mut self, id: i32, at: Point) -> Option<Change> {
         let place = self.all.iter().position(|finger| finger.id == id)?;
         self.has_moved |= at.distance(self.start) > CLICK;
@@ -299,7 +305,7 @@ impl Fingers {
 }
 
 impl Diagram {
-    /// A place or a way of the screen with what is along the axis first.
+    /// Converts a screen position or offset to coordinates in which x runs along the time axis.
     fn on_axis(self, at: Point) -> Point {
         self.picture(|picture| picture.frame.turned(at)).unwrap_or(at)
     }
@@ -312,16 +318,17 @@ impl Diagram {
         self.kept.with_value(|kept| Some(kept.stage.as_ref()?.cards.iter().find(is_at)?.view.node))
     }
 
-    /// The message that arrives at a point, if it can be delayed, and when it arrives without a delay.
+    /// Returns the message whose arrowhead is near `at`, if it can be delayed, with its undelayed arrival
+    /// time.
     fn arrival_at(self, at: Point) -> Option<(MessageRef, f64)> {
         let arrow = self.picture(|picture| {
             let at = picture.frame.turned(at);
             let near =
                 picture.arrows.iter().filter(|it| it.received.is_some() && it.to.distance(at) <= ARRIVAL);
             let away = |arrow: &Arrow| {
-                // Of arrows that end on one mark, the pointer means the one on whose side it is.
+                // If several arrows end at one event, prefer the one that comes from the pointer's side.
                 let head = arrow.to.toward(arrow.from, 1.0 / arrow.to.distance(arrow.from).max(1.0));
-                // A head ends short of its dot, so it can lie on the dot of an earlier arrival.
+                // An arrowhead stops short of its dot, so it can overlap the dot of an earlier arrival.
                 let dot = picture.dots.iter().find(|dot| Some(dot.event) == arrow.received);
                 dot.map_or(f64::MAX, |dot| dot.at.distance(at)).min(head.distance(at))
             };
@@ -337,7 +344,8 @@ impl Diagram {
     }
 
     fn drag_arrival(self, name: MessageRef, due: f64, at: Point) {
-        // The camera ends at the present, so a hand may go on over the cards, up to the end of the step's frame.
+        // The visible range ends at the current time, so let the drag continue over the cards, up to the end
+        // of the step's range.
         let end = self.page.read(|model| model.guide().frame.filter(|_| self.is_guided));
         let to = self.picture(|picture| {
             let frame = &picture.frame;
@@ -345,13 +353,13 @@ impl Diagram {
             frame.value(frame.turned(at).x.min(frame.width)).min(most)
         });
         let nanos = to.map_or(0.0, |to| (to - due).max(0.0)) as u64;
-        // Three digits, so that the clock readings that follow stay short.
+        // Keep three significant digits, so that later clock readings stay short.
         let unit = 10_u64.pow(nanos.max(1).ilog10().saturating_sub(2));
         let delay = Duration(nanos / unit * unit);
         self.page.send_soon(Msg::Network(NetworkMsg::Delay(name, delay)));
     }
 
-    /// The lane whose name is at a point.
+    /// Returns the node whose lane name is at the position `at`.
     fn name_at(self, at: Point) -> Option<NodeId> {
         match self.hit(at) {
             Some(Hit::Node(node)) => Some(node),
@@ -359,7 +367,7 @@ impl Diagram {
         }
     }
 
-    /// The name of a lane is dragged to a point: the lane goes where the nearest one stands.
+    /// Moves the lane of `node`, which is being dragged, to the position of the lane nearest to `at`.
     fn drag_lane(self, node: NodeId, at: Point) {
         let onto = self.picture(|picture| {
             let at = picture.frame.turned(at);
@@ -377,8 +385,8 @@ impl Diagram {
         on_stage.or_else(|| self.picture(|picture| picture.hit(at))).flatten()
     }
 
-    /// Selects what is at a point, or holds that event against the selected one. Events that stand too close are
-    /// shown apart instead.
+    /// Selects the item at `at` or, with `is_second`, compares that event with the selected one. A block of
+    /// crowded events is zoomed into instead.
     fn choose(self, at: Point, is_second: bool) {
         match self.hit(at) {
             Some(Hit::Event(event)) if is_second => self.page.send(Msg::Look(ViewMsg::Second(Some(event)))),
@@ -387,7 +395,7 @@ impl Diagram {
                 self.select(event);
             }
             Some(Hit::Message(message, _)) => {
-                // Where a step asks for a send, its message is as good an answer.
+                // If a step asks for a send event, its message also counts as the answer.
                 let sent = self.page.read(|model| {
                     model.trace().sent(message).filter(|sent| model.picks().contains(&Some(*sent)))
                 });
@@ -397,7 +405,8 @@ impl Diagram {
                 });
             }
             Some(Hit::Node(node)) => self.page.send(Msg::Select(Selection::Node(node))),
-            // What happens at one instant no zoom takes apart; the others follow by key.
+            // Zooming cannot separate simultaneous events. Select the first; the rest are reachable by
+            // keyboard.
             Some(Hit::Block(from, to)) if self.is_guided || self.place(from) == self.place(to) => {
                 self.stop.set(Some(from));
                 self.select(from);
@@ -407,7 +416,7 @@ impl Diagram {
         }
     }
 
-    /// The pointer is here, or nowhere.
+    /// Updates the hover state for a pointer at `at`, or clears it if `at` is `None`.
     fn point_at(self, at: Option<Point>) {
         let hit = at.and_then(|at| self.hit(at));
         let loses = matches!(hit, Some(Hit::Message(..))) && self.page.read(tap_loses);

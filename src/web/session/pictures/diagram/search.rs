@@ -1,6 +1,6 @@
-//! The search: a box, the way to the next and the previous match, and how many there are.
+//! The event search popover: a query field, buttons for the next and previous match, and the match count.
 //!
-//! Must not know how events are found.
+//! Must not depend on how events are matched.
 
 use js_sys::Uint8Array;
 use lightcone_analysis::Shape;
@@ -18,18 +18,18 @@ use crate::kit::words::say;
 use crate::kit::{dom, reading};
 use crate::session::page::Page;
 
-/// The ids of the popover and of the button that opens it.
+/// The element ids of the search popover and of the button that opens it.
 const IDS: (&str, &str) = ("search", "search-opener");
 const FIELD: &str = "search-text";
 
-/// The button that opens it.
+/// Builds the button that opens the search popover.
 pub(super) fn opener() -> El {
     button("chip", open_search)
         .attrs(&[("id", IDS.1), ("aria-haspopup", "dialog"), ("title", say!("search.search-the-events-key"))])
         .text(say!("search.search-dialog"))
 }
 
-/// Opens it with the focus in its box.
+/// Opens the search popover and focuses its query field.
 pub(super) fn open_search() {
     open(IDS);
     if let Some(field) = dom::by_id(FIELD) {
@@ -37,7 +37,7 @@ pub(super) fn open_search() {
     }
 }
 
-/// The popover.
+/// Builds the event search popover.
 pub(super) fn popover(diagram: Diagram) -> El {
     let page = diagram.page;
     let state = page.slow_part(found);
@@ -110,7 +110,8 @@ pub(super) fn popover(diagram: Diagram) -> El {
         .child(drawn(page))
 }
 
-/// A shape of one's own, written as a figure: it is looked for as soon as it has no mistakes.
+/// Builds the field for a custom event pattern in the figure notation. The search runs as soon as the pattern
+/// parses.
 fn drawn(page: Page) -> El {
     let says = RwSignal::new(String::new());
     let look = move |text: String| {

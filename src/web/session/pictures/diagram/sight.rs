@@ -1,6 +1,6 @@
-//! What is seen of the run: moving along it, seeing less of it larger or more of it smaller, following the present.
+//! The diagram's viewport: panning, zooming and following the current time.
 //!
-//! Must not know which key or pointer asked.
+//! Must not depend on which key or pointer triggered a change.
 
 use lightcone_app::subject::Subject;
 use lightcone_app::{Axis, Model};
@@ -12,26 +12,28 @@ use lightcone_engine::sim::Trace;
 use super::{Diagram, Kept, Stretch};
 use crate::kit::prelude::*;
 
-/// How far a key pans, as a share of what is seen.
+/// The distance that one key press pans, as a fraction of the visible range.
 const STEP: f64 = 0.25;
 
-/// How much of the run can be seen at least, in the axis's unit. Events of one instant are one nanosecond apart at most.
+/// The minimum length of the visible range, in axis units. Simultaneous events are at most one nanosecond
+/// apart.
 const MIN: f64 = 4.0;
 
-/// How much room an event of the busiest lane has at least while the latest stretch is shown, in pixels.
+/// The minimum space per event on the busiest lane when the visible range is chosen automatically, in pixels.
 const ROOM: f64 = 18.0;
 
-/// With more lanes than these, events need more room: the arrows of the others cross each lane.
+/// The number of lanes above which events get more space, because more arrows cross each lane.
 const FEW_LANES: f64 = 8.0;
 
-/// From so many events the scale is known.
+/// The maximum number of events that are simulated to choose the time scale.
 const MAX_SCALE: usize = 20_000;
 
-/// How much can be seen at most, as a multiple of the run.
+/// The maximum length of the visible range, as a multiple of the run's length.
 const MAX: f64 = 4.0;
 
 impl Diagram {
-    /// Shows `factor` times as much, around what one looks at: the selected place, the present, or the middle.
+    /// Scales the visible range by `factor` around the focused event, or else the current time if following
+    /// it, or else the centre.
     pub(super) fn zoom(self, factor: f64) {
         let Some(frame) = self.picture(|picture| picture.frame) else { return };
         let window = frame.window;
@@ -44,14 +46,14 @@ impl Diagram {
         self.set_window(frame.zoomed(factor, at));
     }
 
-    /// The same around a point of the picture.
+    /// Scales the visible range by `factor` around the pixel position `x`.
     pub(super) fn zoom_at(self, factor: f64, x: f64) {
         if let Some(frame) = self.picture(|picture| picture.frame) {
             self.set_window(frame.zoomed(factor, frame.value(x)));
         }
     }
 
-    /// Moves what is seen by so many pixels, as if it were taken by the hand.
+    /// Drags the picture by `x` pixels along the time axis and `y` pixels across the lanes.
     pub(super) fn drag(self, x: f64, y: f64) {
         let Some(frame) = self.picture(|picture| picture.frame) else { return };
         if x != 0.0 {
@@ -63,21 +65,21 @@ impl Diagram {
         }
     }
 
-    /// Moves what is seen to earlier or later.
+    /// Pans the visible range one step earlier or later.
     pub(super) fn pan(self, is_later: bool) {
         let Some(frame) = self.picture(|picture| picture.frame) else { return };
         let step = STEP * (frame.right - frame.left);
         self.drag(if is_later { -step } else { step }, 0.0);
     }
 
-    /// Shows the whole run.
+    /// Zooms to fit the whole run.
     pub(super) fn fit(self) {
         self.stretch.set(Stretch::Whole);
         self.scroll.set(0.0);
         self.is_following.set(false);
     }
 
-    /// Stays with the present, or stays where it is.
+    /// Toggles whether the visible range follows the current time.
     pub(super) fn flip_following(self) {
         let is_following = !self.is_following.get_untracked();
         self.is_following.set(is_following);
@@ -94,7 +96,7 @@ impl Diagram {
         }
     }
 
-    /// Stops the camera while a hand drags something, or lets it go on.
+    /// Freezes the automatic visible range during a drag, or releases it.
     pub(super) fn hold(self, is_held: bool) {
         match (is_held, self.stretch.get_untracked(), self.picture(|picture| picture.frame.window)) {
             (true, Stretch::Latest, Some(window)) => self.stretch.set(Stretch::Held(window)),
@@ -103,7 +105,7 @@ impl Diagram {
         }
     }
 
-    /// Shows a stretch of the run with a little room at its ends.
+    /// Zooms to the range between two events, with a small margin at both ends.
     pub(super) fn show(self, from: EventId, to: EventId) {
         if let (Some(from), Some(to)) = (self.place(from), self.place(to)) {
             let room = ((to - from) * 0.2).max(MIN);
@@ -112,7 +114,7 @@ impl Diagram {
         }
     }
 
-    /// Moves what is seen so that an event is in it.
+    /// Pans and scrolls so that `event` is visible.
     pub(super) fn reveal(self, event: EventId) {
         let (Some(frame), Some(at)) = (self.picture(|picture| picture.frame), self.place(event)) else {
             return;
@@ -129,7 +131,7 @@ impl Diagram {
         }
     }
 
-    /// Moves what is seen so that a value of the axis is in it.
+    /// Pans so that the axis value `at` is visible.
     pub(super) fn reveal_value(self, at: f64) {
         let Some(frame) = self.picture(|picture| picture.frame) else { return };
         let x = frame.x(at);
@@ -140,12 +142,12 @@ impl Diagram {
         }
     }
 
-    /// Scrolls the lanes where they need more room than there is.
+    /// Scrolls the lanes to the offset `to`, clamped to the scrollable range.
     pub(super) fn scroll_to(self, frame: &Frame, to: f64) {
         self.scroll.set(to.clamp(0.0, (frame.content_height - frame.height).max(0.0)));
     }
 
-    /// Where an event stands on the axis.
+    /// Returns the position of `event` on the axis, or `None` if the event is not in the trace.
     pub(super) fn place(self, event: EventId) -> Option<f64> {
         self.page.read(|model| {
             let is_there = event.index() < model.trace().len();
@@ -159,14 +161,14 @@ impl Diagram {
         let most = (whole.length() * MAX).max(MIN);
         let middle = (window.from + window.to) / 2.0;
         let half = window.length().clamp(MIN, most) / 2.0;
-        // Never so far away that nothing of the run is left in sight.
+        // Always keep some part of the run visible.
         let middle = middle.clamp(whole.from - half * 0.8, whole.to + half * 0.8);
         self.stretch.set(Stretch::Chosen(Window::new(middle - half, middle + half)));
     }
 }
 
 impl Kept {
-    /// The window in which a stretch is shown, or `None` for the whole run.
+    /// Computes the window of the axis to display. `None` means the whole run.
     pub(super) fn window(
         &self,
         model: &Model,
@@ -190,7 +192,8 @@ impl Kept {
                     ),
                     _ => latest(model.trace(), self.cache.index(), view).filter(|length| *length < end),
                 };
-                // What has happened fills the width, until the window is as long as can be read and begins to move.
+                // The run so far fills the width until the window reaches its maximum legible length and
+                // starts to slide.
                 length
                     .map(|length| Window::new((end - length).max(0.0), if end > 0.0 { end } else { length }))
             }
@@ -200,7 +203,7 @@ impl Kept {
     /// Chooses a readable time scale by running the scene once with its default settings.
     pub(super) fn follow_scale(&mut self, model: &Model) {
         let scene = model.scene();
-        // The sandbox's own run says nothing about another program.
+        // The sandbox's default run is no guide to the scale of another program.
         if !Subject::of(model).can_run() || model.program().is_some() {
             self.scale = None;
         } else if self.scale.as_ref().is_none_or(|(of, _)| *of != scene.id) {
@@ -213,8 +216,8 @@ impl Kept {
     }
 }
 
-/// How much of the end of a run can be read; `None` if all of it can. Its length is one of a few, so that it does not
-/// tremble while the run plays.
+/// Returns the length of the final part of the run that fits legibly, or `None` if the whole run fits. The
+/// length is rounded so that it does not jitter during playback.
 fn latest(trace: &Trace, index: &Index, view: &View) -> Option<f64> {
     let lanes = view.look.lanes(trace, index, &view.lanes);
     let room = ROOM * (lanes.len() as f64 / FEW_LANES).clamp(1.0, 4.0);

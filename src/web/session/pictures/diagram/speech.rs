@@ -1,7 +1,8 @@
-//! What of the picture is there for those who do not see it: the box above the canvas, the button of the event in
-//! focus, and the names of what is drawn.
+//! Screen reader support for the diagram: the overlay on the canvas, the focused event's button, and
+//! accessible names for the drawn items.
 //!
-//! The names come from the same picture as the pixels, so that they cannot differ. Must not know how it is painted.
+//! The names and the pixels come from the same picture, so they cannot disagree. Must not depend on how the
+//! picture is painted.
 
 use lightcone_app::{Model, Selection, screen};
 use lightcone_diagram::{ArrowKind, Picture};
@@ -15,11 +16,12 @@ use crate::kit::el::{El, el, follow};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
-/// How many things have a name in the document at most. Beyond, the losses and spans still have, and the table has all.
+/// The maximum number of events and messages for which each gets an accessible name. Above this, lost
+/// messages and spans still get one, and the table lists everything.
 const NAMES: usize = 400;
 
 impl Diagram {
-    /// The box above the picture, with its listeners and what is in it.
+    /// Adds the input listeners and the accessible content to `stage`, the overlay on the canvas.
     pub(super) fn furnish(self, stage: El) -> El {
         let pointers = Pointers::new(self);
         let names = el("div").class("visually-hidden");
@@ -60,7 +62,7 @@ impl Diagram {
             .shows(move || self.stop.get().map(|event| self.stop_button(event)).into_iter().collect())
     }
 
-    /// The event that Tab leads to: a button where it stands.
+    /// Builds the button over `event` that serves as the diagram's tab stop.
     fn stop_button(self, event: EventId) -> El {
         let stop = el("button")
             .class("event-stop")
@@ -71,7 +73,7 @@ impl Diagram {
             })
             .attr_by("aria-describedby", move || self.has_tip().then(|| "event-tip".to_owned()))
             .on("click", move |click: MouseEvent| {
-                // Clicks of a pointer have been taken by the picture already.
+                // Pointer clicks have already been handled by the picture.
                 if click.detail() == 0 {
                     self.select(event);
                 }
@@ -92,7 +94,8 @@ impl Diagram {
         stop
     }
 
-    /// What an event is called: as in the picture, or shorter where it is too crowded to be drawn.
+    /// Returns an event's accessible name from the picture, or a shorter one if the picture is too crowded to
+    /// draw that event.
     fn event_name(self, event: EventId) -> String {
         self.painted.track();
         let drawn = self.picture(|picture| {
@@ -111,7 +114,7 @@ impl Diagram {
     }
 }
 
-/// The names of what is drawn, in an order in which they can be listened to.
+/// Returns the accessible names of the drawn items, in reading order for a screen reader.
 pub(super) fn names_of(picture: &Picture) -> Vec<&str> {
     let is_little = picture.dots.len() + picture.arrows.len() <= NAMES;
     let is_lost = |kind: ArrowKind| matches!(kind, ArrowKind::Lost | ArrowKind::Corrupted);
@@ -129,7 +132,7 @@ pub(super) fn names_of(picture: &Picture) -> Vec<&str> {
     all.map(String::as_str).filter(|name| !name.is_empty()).take(2 * NAMES).collect()
 }
 
-/// Puts names into a box, each as a picture of its own. Elements that are there already are used again.
+/// Fills the element `names` with one `role="img"` child per name in `all`, reusing existing children.
 pub(super) fn speak(names: &Element, all: &[&str]) {
     let mut next = names.first_element_child();
     for name in all {

@@ -1,4 +1,5 @@
-//! What surrounds the canvas: the caption, the sky, the backdrop, and the world view in the lanes' place.
+//! The elements around the canvas: the caption, the sky background, the backdrop, and the world view that can
+//! replace the lanes.
 
 use lightcone_app::lab::effect;
 use lightcone_app::picture::PictureKind;
@@ -13,22 +14,23 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::pictures::network;
 
-/// The room in which the picture has its natural size, in pixels, and the height that each lane asks for.
+/// The unscaled width and height of the picture, and the height needed per lane, in pixels.
 const NATURAL: (f64, f64) = (860.0, 540.0);
 const LANE: f64 = 122.0;
-/// How much the picture grows with its room at most, and in lecture mode and beats.
+/// The picture's maximum magnification, normally and in lecture mode or beats.
 const MAX_LARGER: f64 = 1.3;
 const MAX_LECTURE: f64 = 2.0;
 
-/// How long a lesson's cones take to open, in milliseconds.
+/// The duration of the animation that opens an event's causal cones in a lesson, in milliseconds.
 const OPENING: f64 = 400.0;
 
-/// The selection whose cones are shown, and since when, in milliseconds.
+/// The selection whose causal cones are shown, and the time at which they appeared in milliseconds.
 #[derive(Default)]
 pub(super) struct Cones(Option<(Selection, f64)>);
 
 impl Diagram {
-    /// The share by which the cones are still closed. Asks for another painting until they are open.
+    /// Advances the cones' opening animation and returns the fraction that is still closed. Requests repaints
+    /// until they are fully open.
     pub(super) fn open_cones(self, cones: &mut Cones, selection: Selection) -> f64 {
         let now = dom::now_millis();
         let since = cones.0.filter(|(shown, _)| *shown == selection).map_or(now, |(_, since)| since);
@@ -43,20 +45,22 @@ impl Diagram {
         closed * closed
     }
 
-    /// The sentence that says what the picture means.
+    /// Builds the caption that explains the picture.
     pub(crate) fn caption(self) -> El {
         let page = self.page;
         let caption = page.part(move |model| {
             page.has_heartbeats.track();
             screen::caption(model)
         });
-        // A goal may be to break something. The harm is then red on its victim, and the sentence tells of a success.
+        // A goal may be to cause a failure. The victim is then marked red, while the caption reports a
+        // success.
         let is_won = page.part(|model| {
             let guide = model.guide();
             guide.is_shown && guide.kind().is_goal() && guide.phase == lightcone_app::Phase::Answered
         });
         let is_repeated = page.part(screen::repeats_verdict);
-        // Once it has spoken it keeps its room until the step's text changes, so that the picture does not jump to and fro.
+        // Once it has had text, the caption keeps its space until the step's text changes, so that the
+        // picture does not jump.
         let text_place = page.part(|model| {
             let guide = model.guide();
             let is_answered = guide.phase == lightcone_app::Phase::Answered;
@@ -80,7 +84,8 @@ impl Diagram {
             .text_by(move || caption.with(|it| it.text.clone()))
     }
 
-    /// What the last change did to the Lab's run, or else what there is to do.
+    /// Builds the line that describes the last change's effect on the Lab's run, or else a hint on what to
+    /// try.
     fn effect(self) -> El {
         let says =
             self.page.spoken_part(|model| effect::sentence(model).or_else(|| effect::contradiction(model)));
@@ -91,12 +96,13 @@ impl Diagram {
             .text_by(move || says.get().unwrap_or_else(|| say!("lab.hint").to_owned()))
     }
 
-    /// The caption above the lanes, or above the world view while that is chosen.
+    /// Wraps `lanes` in the stage, which adds the caption and shows the world view or an instrument when
+    /// selected.
     pub(crate) fn staged(self, lanes: El) -> El {
         let (page, menus) = (self.page, self.menus);
         let room = el("div").class("stage-room");
         let has_instrument = page.part(move |model| {
-            // Panels change without a message to the model.
+            // Toggling a panel does not recompute a `page.part`, so track the panels explicitly.
             for panel in [page.is_world, page.is_table, page.is_measures] {
                 panel.track();
             }
@@ -125,7 +131,7 @@ impl Diagram {
 
     fn magnify(self, room: &El, lanes: &El) {
         let (size, lanes) = (dom::size_of(room), lanes.clone());
-        // A strip is not magnified.
+        // The strip of lanes below an instrument is not magnified.
         let count = self.page.part(|model| model.instrument().is_none().then(|| model.lane_count()));
         let is_in_beats = self.page.part(|model| model.guide().is_in_beats());
         let fitting = Memo::new(move || {
@@ -144,7 +150,8 @@ impl Diagram {
         });
     }
 
-    /// Stars and the Earth. They are an element of their own, so that frames do not paint them and print leaves them out.
+    /// Builds the backdrop of stars and the Earth. It is a separate element so that it is not repainted on
+    /// every frame and can be omitted in print.
     pub(super) fn backdrop(self) -> El {
         let drawing = Memo::new(move || {
             self.painted.track();
