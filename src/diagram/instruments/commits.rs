@@ -1,4 +1,5 @@
-//! Which entries of a replicated log have ever been committed. A card says that only of the entries that its server still holds.
+//! Determines which entries of a replicated log have ever been committed. A card reports this only for the
+//! entries that its server still holds.
 
 use std::sync::Arc;
 
@@ -7,12 +8,13 @@ use lightcone_engine::sim::{Engine, EntryState, LogEntry, NodeCard, Widget};
 
 use super::Input;
 
-/// Raft's labels of a leader's commit, of a follower's, and of an overwrite.
+/// The label of a Raft leader's commit event. `APPLIES` labels a follower's commit, and `OVERWRITES` an
+/// overwrite.
 const COMMITS: &str = "commits index";
 const APPLIES: &str = "applies index";
 const OVERWRITES: &str = "overwrites index";
 
-/// The index up to which an event commits, if it is a commit.
+/// Returns the log index up to which `event` commits, or `None` if it is not a commit.
 pub(super) fn index_of(input: &Input<'_>, event: EventId) -> Option<usize> {
     let (trace, word) = (input.trace(), input.trace().label_word(event));
     let is_commit =
@@ -20,7 +22,8 @@ pub(super) fn index_of(input: &Input<'_>, event: EventId) -> Option<usize> {
     is_commit.then(|| trace.label_number(event)).flatten().map(|index| index as usize)
 }
 
-/// Whether any server, shown or not, has known this entry to be committed. `label` is that of the log's row.
+/// Returns whether any server, including hidden ones, has ever known `entry` to be committed. `label` names
+/// the card row that holds the log.
 pub(super) fn was_committed(input: &Input<'_>, label: &str, place: usize, entry: &LogEntry) -> bool {
     let trace = input.trace();
     let state_at = |card: &NodeCard| {
@@ -39,14 +42,14 @@ pub(super) fn was_committed(input: &Input<'_>, label: &str, place: usize, entry:
         let Some(state) = state_at(card) else { return false };
         let mut earlier = std::iter::successors(trace.last_of(card.node), |&event| trace.previous(event));
         if state == EntryState::Overwritten {
-            // A commit after the overwrite is that of the replacement.
+            // A commit after the overwrite refers to the replacement entry.
             earlier.find(overwrites);
         }
         let mut while_held = earlier.take_while(|event| !overwrites(event));
         state == EntryState::Committed
             || while_held.any(|event| index_of(input, event).is_some_and(|index| place < index))
     };
-    // A scene may begin with committed entries, of which the trace has no event.
+    // A scene may start with committed entries, for which the trace has no event.
     let at_start = |engine: &Engine| {
         let cards = Engine::new(Arc::clone(engine.setup())).cards(TrueTime::ZERO);
         cards.iter().any(|card| state_at(card) == Some(EntryState::Committed))

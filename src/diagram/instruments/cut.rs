@@ -1,6 +1,8 @@
-//! The instrument `cut`: a line through all lanes that is dragged lane by lane, and what it does to messages and amounts.
+//! The `cut` instrument: a line across all lanes that the learner drags lane by lane. It shows which messages
+//! cross the cut, and the amounts that the cut records.
 //!
-//! `cut ROW, WORD` adds up the number in the row `ROW` of the cards, which messages labelled `WORD n` carry from node to node.
+//! `cut ROW, WORD` sums the number in the card row `ROW`. Messages labelled `WORD n` transfer that quantity
+//! between nodes.
 
 mod lanes;
 mod paint;
@@ -14,9 +16,10 @@ use self::sum::Amounts;
 use super::pen::Pen;
 use super::{Input, Instrument, Twin};
 
-/// The most lanes that are drawn.
+/// Maximum number of lanes that the instrument can draw.
 const MAX_LANES: usize = 8;
-/// The Lab offers it up to so many lanes and messages, and of a longer run it shows the last messages.
+/// Maximum number of lanes for which the Lab offers this instrument. `MAX_MESSAGES` likewise limits the
+/// messages; a longer run shows only its last ones.
 const FITTING_LANES: usize = 6;
 const MAX_MESSAGES: usize = 40;
 
@@ -64,7 +67,8 @@ fn verdict(cut: &Cut) -> &'static str {
     if cut.count(Crossing::Orphan) == 0 { say!("snapshot.consistent") } else { say!("snapshot.inconsistent") }
 }
 
-/// A row for each node, for each message that crosses the cut, and for the sum.
+/// Builds the text alternative, with a row for each node, for each message that crosses the cut, and for the
+/// sum.
 fn twin(input: &Input<'_>, cut: &Cut, amounts: Option<&Amounts>) -> Twin {
     let name = |lane: usize| input.trace().shown_name(cut.lanes[lane].node).to_owned();
     let of_lane = |lane| {

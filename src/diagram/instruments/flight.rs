@@ -1,4 +1,5 @@
-//! A message that can be pointed at, and the box with its fields. The option `fields` chooses and renames them.
+//! An in-flight message that the learner can point at, and the popup with its fields. The option `fields`
+//! selects and renames the fields.
 
 use lightcone_engine::base::{EventId, MessageId};
 use lightcone_engine::sim::MessageRef;
@@ -11,19 +12,19 @@ use crate::shape::{Anchor, Font, Point, Style};
 use crate::stage::chip;
 use crate::theme::Tone;
 
-/// The height of a line of a message's fields.
+/// Line height in the popup of a message's fields, in pixels.
 const LINE: f64 = 22.0;
 
-/// A message under way, as it is drawn.
+/// The display data of an in-flight message.
 pub(super) struct Flight {
     message: MessageId,
     pub sent: EventId,
     pub text: String,
     pub tone: Tone,
-    /// The name of its variant, or the label of a reply.
+    /// The popup's title: the name of the message's enum variant, or the label of a reply.
     title: String,
     fields: Vec<(String, String)>,
-    /// The place of the first entry that it carries.
+    /// The zero-based index of the first log entry that the message carries, if any.
     pub place: Option<usize>,
 }
 
@@ -71,7 +72,7 @@ impl Flight {
         input.pointed == Some(Hit::Message(self.message, name.copy))
     }
 
-    /// Its target, whose name has the fields while they are shown.
+    /// Returns the message's pointer target. Its accessible name includes the fields while they are shown.
     pub(super) fn target(&self, input: &Input<'_>, name: MessageRef, area: Rect) -> Target {
         let [from, to] = [name.from, name.to].map(|node| input.trace().shown_name(node));
         let mut spoken = say!("logs.message", what = self.text, from, to);
@@ -81,7 +82,8 @@ impl Flight {
         Target { action: Action::Point(Hit::Message(self.message, name.copy)), name: spoken, area }
     }
 
-    /// The box with a message's fields beside it. Returns its button that loses the message, if it has one.
+    /// Draws the popup with the message's fields. Returns the target of the button that drops the message, if
+    /// there is one.
     pub(super) fn fields(
         &self,
         pen: &mut Pen,

@@ -1,7 +1,9 @@
-//! The instrument `history`: a bar from call to answer for each operation, with a point at which it takes effect.
+//! The `history` instrument. It draws each operation as a bar from call to reply, with a linearization point
+//! at which it takes effect.
 //!
-//! The registers are replayed in the order of the points. Only the order of calls and answers matters to linearizability, so
-//! the axis shows that order and is not to scale: a read that begins at the instant of an answer still stands clear of it.
+//! The registers are replayed in the order of these points. Linearizability depends only on the order of
+//! calls and replies, so the axis shows that order and is not to scale. A read that begins at the instant of
+//! a reply is therefore still drawn apart from it.
 
 pub mod calls;
 mod excerpt;
@@ -17,7 +19,7 @@ use self::excerpt::{Bar, Excerpt};
 use self::points::Replay;
 use super::{Input, Instrument, Twin};
 
-/// The share of the stage for the lanes.
+/// The fraction of the stage's height given to the strip of lanes below the instrument.
 const STRIP: f64 = 0.24;
 
 pub(super) fn fits(trace: &Trace, _: &[NodeCard]) -> bool {
@@ -52,7 +54,7 @@ fn description(input: &Input<'_>, excerpt: &Excerpt<'_>, replay: &Replay) -> Str
     }
 }
 
-/// The operations in the order of their points.
+/// Builds the text alternative, which lists the operations in the order of their linearization points.
 fn twin(trace: &Trace, excerpt: &Excerpt<'_>, replay: &Replay) -> Twin {
     let head = [
         say!("register.client"),
@@ -73,7 +75,8 @@ fn twin(trace: &Trace, excerpt: &Excerpt<'_>, replay: &Replay) -> Twin {
     Twin { head: head.map(str::to_owned).to_vec(), rows: replay.order.iter().map(row).collect() }
 }
 
-/// What a register holds, in words; `None` stands for a value that operations outside the excerpt left.
+/// Formats a register's value. `None` means an unknown value left by operations outside the displayed
+/// excerpt.
 fn shown(value: Option<&str>) -> String {
     match value.map(|text| text.trim_end_matches(',')) {
         None => "…",
@@ -83,7 +86,8 @@ fn shown(value: Option<&str>) -> String {
     .to_owned()
 }
 
-/// `writes 1`, with the key where there are several. In full it also says that there is no answer.
+/// Returns an operation's label, such as `writes 1`, including the key if there are several. With `is_full`,
+/// it also mentions a missing reply.
 fn label(excerpt: &Excerpt<'_>, bar: &Bar, is_full: bool) -> String {
     let history = excerpt.history;
     let key = if excerpt.keys.len() > 1 { format!("{} = ", excerpt.keys[bar.key]) } else { String::new() };

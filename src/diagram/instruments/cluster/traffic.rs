@@ -1,4 +1,4 @@
-//! The messages of `cluster`, each at its share of the way along its pipe.
+//! Draws the messages of the `cluster` instrument, each at its current position along its link.
 
 use lightcone_engine::base::{MessageId, Sort};
 use lightcone_engine::sim::{Item, MessageRef, NodeStatus, Outcome};
@@ -19,13 +19,14 @@ use crate::theme::Tone;
 
 const MAX_MESSAGES: usize = 60;
 
-/// The share of its way at which a message stops in front of a cut.
+/// The fraction of a cut link at which a message stops, in front of the barrier.
 const BEFORE_WALL: f64 = 0.3;
 
-/// The part of its way on which a message is drawn after a single turn.
+/// The part of a link, as minimum and maximum fractions, within which messages are drawn after stepping a
+/// single turn.
 const STEPPED: (f64, f64) = (0.15, 0.85);
 
-/// A message on its pipe.
+/// A message and its progress along its link.
 pub(super) struct Flight {
     pub message: MessageId,
     pub name: MessageRef,
@@ -34,13 +35,14 @@ pub(super) struct Flight {
 }
 
 impl Flight {
-    /// A message that stays in sight at its receiver.
+    /// Creates a delivered message that stays visible at its receiver.
     pub(super) const fn arrived(message: MessageId, name: MessageRef) -> Self {
         Self { message, name, share: 1.0, is_lost: false }
     }
 }
 
-/// The messages under way, and the lost ones: at a cut for as long as a flight takes, and by hand for good.
+/// Returns the in-flight and lost messages to draw. A message lost at a cut stays for one link delay, and one
+/// dropped manually stays permanently.
 pub(super) fn flights(input: &Input<'_>) -> Vec<Flight> {
     let (trace, now) = (input.trace(), input.now());
     let sent_at = |message| {
@@ -67,32 +69,38 @@ pub(super) fn flights(input: &Input<'_>) -> Vec<Flight> {
             is_lost,
         })
     });
-    // At either end a message is inside its node, except after a single turn, whose caption tells of it.
+    // At either end of its link, a message is hidden inside a node. After a single step it must be visible,
+    // because the caption describes it.
     let (least, most) = if input.is_stepped { STEPPED } else { (0.0, 1.0) };
     let flights = under_way.chain(lost).map(|it| Flight { share: it.share.clamp(least, most), ..it });
     flights.filter(|flight| flight.share > 0.0 && flight.share < 1.0).collect()
 }
 
-/// Whether a message shows its fields when it is pointed at. Otherwise a tap loses it, and it stays in sight.
+/// Returns whether pointing at a message shows its fields. Otherwise tapping a message drops it, and it stays
+/// visible.
 fn has_fields(input: &Input<'_>) -> bool {
     input.spec.option("fields").is_some()
 }
 
-/// Draws those between nodes on show. Without `seats`, those to a crashed node are left out.
+/// Draws the messages between visible nodes. Without the option `seats`, messages to a crashed node are
+/// omitted.
 ///
-/// `look` gets a message's label without the number, and its chip. A cargo without a text is a heartbeat, or the reply to one.
+/// `look` chooses a message's style from its label (without the number) and its chip. A style with empty text
+/// means a heartbeat or a heartbeat reply.
 pub(super) fn draw(board: &mut Board<'_>, flights: &[Flight], look: impl Fn(&str, &Item) -> Cargo) {
     let (input, cards) = (board.input, board.cards());
     let (trace, font) = (input.trace(), if input.is_narrow() { board.small() } else { board.font() });
     let status = |node| cards.iter().find(|card| card.node == node).map(|card| card.status);
     board.pen.class("cluster-message");
-    // Lost and arrived ones lie still, and so the others can go round them. The older keeps its place.
+    // Place lost and delivered messages first: they do not move, so the others can route around them. Older
+    // messages keep their positions.
     let (mut still, flying): (Vec<&Flight>, Vec<_>) =
         flights.iter().partition(|it| it.is_lost || it.share == 1.0);
     still.order_by_key(|it| it.message.0);
     let (mut pointed, mut parking, mut chips) = (None, Parking::new(board), Vec::new());
     for &Flight { message, name, share, is_lost } in still.into_iter().chain(flying) {
-        // Among seated nodes, a message to a crashed one may be the point, and a tap on a lost one brings it back.
+        // In a custom layout, a message to a crashed node may be the point of the lesson, and tapping a lost
+        // message restores it.
         let stays = share < 1.0 && input.spec.option("seats").is_some();
         let is_shown =
             status(name.from).and(status(name.to)).is_some_and(|it| stays || it != NodeStatus::Down);
@@ -136,7 +144,7 @@ pub(super) fn draw(board: &mut Board<'_>, flights: &[Flight], look: impl Fn(&str
             board.targets.push(Target { action: Action::Lose(name), name: spoken, area });
         }
     }
-    // Above all trails.
+    // Draw the chips on top of all trails.
     chips.iter().for_each(|(chip, hit)| chip.draw(board, *hit));
     if let Some((place, flight, name, area)) = pointed
         && let Some(button) = flight.fields(&mut board.pen, input, name, area)
@@ -145,7 +153,8 @@ pub(super) fn draw(board: &mut Board<'_>, flights: &[Flight], look: impl Fn(&str
     }
 }
 
-/// How many pixels above the middle line a chip keeps where another comes the other way.
+/// Returns a chip's offset in pixels from its link's centre line, for when another message travels the
+/// opposite way.
 fn lane(board: &Board<'_>, pipe: &Pipe, chip: &Chip) -> f64 {
     let (width, height) = chip.with_badge(chip.extent());
     let length = chip.way.x.abs() * width + chip.way.y.abs() * height + chip.font.size();
@@ -156,11 +165,11 @@ fn lane(board: &Board<'_>, pipe: &Pipe, chip: &Chip) -> f64 {
     if pipe.nodes.0 < pipe.nodes.1 { aside } else { -aside }
 }
 
-/// A chip at its place. Draws its trail.
+/// Positions a message chip, draws its trail, and returns the positioned chip.
 fn place(board: &mut Board<'_>, parking: &mut Parking, pipe: &Pipe, chip: &Chip, wanted: Wanted) -> Chip {
     let is_under_way = chip.state == State::UnderWay;
     let moves = chip.cargo.text.is_empty() || is_under_way && !board.input.view.speaks;
-    // The detour round a coordinator is wide, so a chip that left it when the run stops would jump.
+    // The detour around a coordinator is wide, so a chip would jump if it left the detour when the run stops.
     let passes_hub = matches!(board.amid[..], [hub] if hub != pipe.nodes.0 && hub != pipe.nodes.1);
     if moves || is_under_way && passes_hub {
         let (chip, trail) = moving(board, parking, pipe, chip.clone(), wanted);
@@ -172,10 +181,10 @@ fn place(board: &mut Board<'_>, parking: &mut Parking, pipe: &Pipe, chip: &Chip,
     resting(board, parking, pipe, chip, wanted)
 }
 
-/// A chip that lies still, or is seen in a still picture. Draws its trail.
+/// Positions a chip that is stationary or shown in a still picture, and draws its trail.
 fn resting(board: &mut Board<'_>, parking: &mut Parking, pipe: &Pipe, chip: &Chip, wanted: Wanted) -> Chip {
     let share = match chip.state {
-        // The end of an arch is close to the straight pipe.
+        // The end of a curved link is too close to the straight link.
         State::Arrived if pipe.bow != 0.0 => 0.75,
         State::Arrived => 1.0,
         State::UnderWay | State::Lost => pipe.inset(wanted.share, chip.extent()),
@@ -187,7 +196,7 @@ fn resting(board: &mut Board<'_>, parking: &mut Parking, pipe: &Pipe, chip: &Chi
             let part = own / share.max(0.01);
             pipe.point(own, 0.0).moved(part * (chip.at.x - foot.x), part * (chip.at.y - foot.y))
         };
-        // The trail begins behind the last text on the way.
+        // Start the trail after the last text that it would cross.
         let is_clear = |own: &f64| *own > 0.0 && !board.pen.covers(Rect::around(spot(*own), (side, side)));
         let start =
             (0..10).map(|nth| share - 0.05 * f64::from(nth)).take_while(is_clear).last().unwrap_or(share);
@@ -196,12 +205,12 @@ fn resting(board: &mut Board<'_>, parking: &mut Parking, pipe: &Pipe, chip: &Chi
     chip
 }
 
-/// A chip on its detour, and its trail.
+/// Returns a moving chip positioned on its detour, and its trail.
 fn moving(board: &Board<'_>, parking: &Parking, pipe: &Pipe, chip: Chip, wanted: Wanted) -> (Chip, Figure) {
     let extent = chip.extent();
     let beside =
         |share, aside: f64| board.inside(pipe.point(pipe.inset(share, extent), wanted.above + aside), extent);
-    // Raft's seats leave the pipes free.
+    // Raft's layout keeps the links clear, so it needs no detours.
     let detour = board.amid.first().map_or(Detour::none(), |_| {
         let [body, arrow, ..] = Chip { way: pipe.heading(0.5), ..chip.clone() }.parts(extent);
         let (x, y) = (body.x.min(arrow.x), body.y.min(arrow.y));

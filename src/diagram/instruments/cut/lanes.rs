@@ -1,6 +1,7 @@
-//! Where the cut stands on each lane, and how each message crosses it.
+//! Computes the cut's position on each lane, and how each message crosses the cut.
 //!
-//! Messages that a step leaves out do not count: a snapshot is a cut of the computation, and its markers are no part of that.
+//! Messages that the lesson step hides are ignored: a snapshot is a cut of the computation, and marker
+//! messages are not part of that computation.
 
 use lightcone_analysis::Frontier;
 use lightcone_engine::base::{EventId, MessageId, NodeId, Sort};
@@ -11,37 +12,38 @@ use crate::instruments::Input;
 use crate::look::is_left_out;
 use crate::words::carried;
 
-/// A handle's value is so many times the marks before the cut, plus its share of the way to the next mark.
+/// Number of handle units per send or receive on a lane. A handle's value is this constant times the number
+/// of such events before the cut, including a fraction for the distance to the next.
 pub(super) const MARK: i64 = 1_000;
 
-/// How a message crosses the cut, the most important first.
+/// How a message crosses the cut. The variants are in descending order of importance.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Crossing {
-    /// Received before the cut, and sent after it.
+    /// The message is received before the cut but sent after it.
     Orphan,
     UnderWay,
     None,
 }
 
-/// A message that counts.
+/// A message of the computation, with its relation to the cut.
 pub(super) struct Flight {
     pub(super) message: MessageId,
-    /// The lanes of its sender and its receiver.
+    /// The index of the sender's lane; `to` is the receiver's.
     pub(super) from: usize,
     pub(super) to: usize,
     pub(super) sent: EventId,
     pub(super) received: Option<EventId>,
     pub(super) is_lost: bool,
-    /// Whether its send, and its arrival, lie before the cut.
+    /// Whether the message is sent before the cut; `is_received` is the equivalent for its arrival.
     pub(super) is_sent: bool,
     pub(super) is_received: bool,
     pub(super) crossing: Crossing,
-    /// Whether it carries an amount.
+    /// Whether the message transfers part of the summed amount.
     pub(super) is_transfer: bool,
 }
 
 impl Flight {
-    /// What it carries.
+    /// Returns the message's content as text.
     pub(super) fn text(&self, input: &Input<'_>) -> String {
         input
             .engine
@@ -51,13 +53,13 @@ impl Flight {
 
 pub(super) struct Lane {
     pub(super) node: NodeId,
-    /// The places on the axis at which it sends or receives, ascending.
+    /// The axis positions of the node's sends and receives, in ascending order.
     pub(super) marks: Vec<f64>,
-    /// The values of its handle with their pixels.
+    /// The track of the lane's drag handle, as `(value, x coordinate)` pairs.
     pub(super) track: Vec<(i64, f64)>,
     pub(super) value: i64,
     pub(super) x: f64,
-    /// Its first event with the word of the option `at`.
+    /// The node's first event whose label matches the option `at`, if any.
     pub(super) named: Option<EventId>,
 }
 
@@ -66,7 +68,7 @@ impl Lane {
         format!("cut-{}", self.node.0)
     }
 
-    /// How many marks lie before the cut.
+    /// Returns the number of the lane's sends and receives that are before the cut.
     pub(super) fn inside(&self) -> usize {
         (self.value / MARK) as usize
     }
@@ -75,13 +77,14 @@ impl Lane {
 pub(super) struct Cut {
     pub(super) lanes: Vec<Lane>,
     pub(super) flights: Vec<Flight>,
-    /// Places on the axis with their pixels; between two the scale is linear.
+    /// The control points of the piecewise linear scale, as `(axis value, x coordinate)` pairs.
     scale: Vec<(f64, f64)>,
-    /// The place of the present.
+    /// The axis value of the current time.
     pub(super) now: f64,
 }
 
-/// The piecewise linear function through points in rising order, constant beyond its ends.
+/// Interpolates linearly between `points`, which must be sorted by x. The result is constant beyond the first
+/// and last points.
 fn through(points: &[(f64, f64)], x: f64) -> f64 {
     let next = points.partition_point(|point| point.0 < x);
     match (points[..next].last(), points.get(next)) {
@@ -97,7 +100,7 @@ pub(super) fn place(input: &Input<'_>, event: EventId) -> f64 {
 impl Cut {
     pub(super) fn of(input: &Input<'_>) -> Self {
         let trace = input.trace();
-        // A cut needs every node, also those that have no lane in the step.
+        // A cut needs every node, including those that the lesson step hides.
         let mut nodes = input.nodes();
         let others: Vec<NodeId> = NodeId::first(trace.nodes()).filter(|node| !nodes.contains(node)).collect();
         nodes.extend(others);
@@ -139,7 +142,7 @@ impl Cut {
         through(&self.scale, place)
     }
 
-    /// The first and the last place in sight.
+    /// Returns the first and last visible axis values.
     pub(super) fn span(&self) -> (f64, f64) {
         (self.scale[0].0, self.scale[self.scale.len() - 1].0)
     }
@@ -167,7 +170,8 @@ impl Cut {
         Lane { x: through(&track, lane.value as f64), ..lane }
     }
 
-    /// A handle begins at its lane's first event after a cut, or just before it if it would cover an arrow's end there.
+    /// Returns a handle's initial value. The handle starts at the lane's first event after the cut `start`,
+    /// or just before it to avoid covering an arrow's end.
     fn first_value(&self, input: &Input<'_>, lane: &Lane, start: &Frontier) -> i64 {
         let events = input.source.index.lane(input.trace(), lane.node);
         let at = |nth: usize| events.get(nth).map(|&event| place(input, EventId(event)));
@@ -180,7 +184,7 @@ impl Cut {
         let clear = (if input.is_narrow() { 18.0_f64 } else { 26.0 }).min((after - before) / 2.0);
         let is_named =
             |&event: &u32| Some(input.trace().label_word(EventId(event))) == input.spec.option("at");
-        // One that an answer has moved on belongs to no event.
+        // A handle that was advanced to show the answer does not belong to an event.
         let is_moved = input.spec.option("answer").is_some() && events[..count].iter().any(is_named);
         let x = if is_moved { before.midpoint(after) } else { self.x(at(count).unwrap_or(to)) };
         let x = x.min(after - clear).max(before + clear);
@@ -210,7 +214,8 @@ fn flight(input: &Input<'_>, nodes: &[NodeId], message: MessageId) -> Option<Fli
     })
 }
 
-/// A step's window is to scale up to the present. Without one, the last messages' ends stand at equal distances.
+/// Builds the axis scale. A lesson step's window is drawn to scale up to the current time. Without a window,
+/// the endpoints of the last messages are evenly spaced.
 fn scale(input: &Input<'_>, flights: &[Flight], now: f64) -> Vec<(f64, f64)> {
     let (left, right) = if input.is_narrow() { (16.0, 16.0) } else { (124.0, 24.0) };
     let places = match input.view.window.filter(|window| window.from < now) {

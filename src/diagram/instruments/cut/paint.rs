@@ -1,4 +1,4 @@
-//! Draws the shaded past, the lanes, the messages and the handles.
+//! Draws the shaded past of a cut, the lanes, the messages and the drag handles.
 
 use lightcone_engine::base::Sort;
 use lightcone_words::say;
@@ -13,11 +13,11 @@ use crate::shape::{Anchor, Font, Point, Style};
 use crate::source::QUEUED;
 use crate::theme::{Colour, Tone};
 
-/// The colour of what is under way.
+/// The colour of messages that are in flight at the cut.
 pub(super) const UNDER_WAY: Tone = Tone::Stage(Colour::Yellow);
-/// The most labels of messages, and on a phone.
+/// Maximum number of message labels, in the wide layout and in the phone layout.
 const MAX_LABELS: (usize, usize) = (8, 5);
-/// Where along its arrow a label may stand, the best place first.
+/// Candidate label positions, as fractions of the arrow's length, best first.
 const SHARES: [f64; 7] = [0.5, 0.36, 0.64, 0.25, 0.75, 0.16, 0.84];
 
 struct Painter<'a> {
@@ -25,9 +25,9 @@ struct Painter<'a> {
     input: &'a Input<'a>,
     cut: &'a Cut,
     is_narrow: bool,
-    /// The lower edge of the lanes' area.
+    /// The y coordinate of the bottom of the lane area.
     foot: f64,
-    /// What labels must not cover.
+    /// The areas that labels must not cover.
     taken: Vec<Rect>,
     /// The message whose label is being placed.
     owner: Option<Hit>,
@@ -68,7 +68,7 @@ pub(super) fn paint(
     handles
 }
 
-/// Where the cut stands on a lane, in speech.
+/// Describes the cut's position on a lane for screen readers.
 pub(super) fn position(cut: &Cut, lane: usize) -> String {
     say!("snapshot.position", inside = cut.lanes[lane].inside(), all = cut.lanes[lane].marks.len())
 }
@@ -88,8 +88,10 @@ impl Painter<'_> {
         if self.is_narrow || self.cut.lanes.len() > 5 { 13.0 } else { 18.0 }
     }
 
-    /// Whether a message from after the cut is on its way to a node that has yet to record. Where the cut will run between
-    /// their lanes is open, and any line would show that message crossing it backwards.
+    /// Returns whether the cut is still undetermined, because a message sent after it is in flight to a node
+    /// that has not recorded its state yet.
+    ///
+    /// Any line between the lanes would then show that message crossing the cut backwards.
     fn is_open(&self) -> bool {
         let is_coming = |it: &Flight| {
             !it.is_sent && it.received.is_none() && !it.is_lost && self.cut.lanes[it.to].named.is_none()
@@ -139,7 +141,8 @@ impl Painter<'_> {
         }
     }
 
-    /// Whether its arrival made a node record the event at which the cut begins, as a first marker does.
+    /// Returns whether a message's arrival triggered the event at which the cut initially lies, as the first
+    /// snapshot marker does.
     fn is_trigger(&self, flight: &Flight) -> bool {
         let turn = |event| self.input.trace().turn_of(event);
         flight.received.is_some_and(|it| self.cut.lanes[flight.to].named.map(turn) == Some(turn(it)))
@@ -154,7 +157,8 @@ impl Painter<'_> {
         }
     }
 
-    /// An arrow's ends. One that has not arrived ends on its way, at the present or where it is lost.
+    /// Returns the endpoints of a message's arrow. An undelivered message ends part-way, at the current time
+    /// or where it was lost.
     fn ends(&self, flight: &Flight) -> (Point, Point) {
         let from = Point::new(self.cut.x(place(self.input, flight.sent)), self.y(flight.from));
         let y = self.y(flight.to);
@@ -228,7 +232,9 @@ impl Painter<'_> {
         }
     }
 
-    /// A text in a box of these tones for fill, edge and letters, at the best free place. A needed one takes the first if none is.
+    /// Draws boxed text at the best free candidate position. `tones` holds the fill, border and text colours.
+    ///
+    /// If no position is free, the text is omitted unless `is_needed`, in which case it takes the first.
     fn tag(&mut self, places: &[Point], text: &str, font: Font, tones: (Tone, Tone, Tone), is_needed: bool) {
         let (width, height) = tag_extent(text, font);
         let inside = |at: &Point| {
@@ -274,7 +280,7 @@ impl Painter<'_> {
         self.tag(&places, &text, font, tones, flight.crossing == Crossing::Orphan);
     }
 
-    /// A remark above or below an event, on the side away from `other` if there is room.
+    /// Draws an annotation above or below an event, preferably on the side away from y coordinate `other`.
     fn remark(&mut self, at: Point, other: f64, text: &str, tone: Tone) {
         let font = if self.is_narrow { Font::Bold } else { Font::Value };
         let (up, aside) = (2.0 * font.size() * if other < at.y { 1.0 } else { -1.0 }, font.width(text) / 2.0);
@@ -291,7 +297,7 @@ impl Painter<'_> {
         self.tag(&places, text, font, (Tone::Panel, tone, tone), false);
     }
 
-    /// The events that the step points at.
+    /// Draws a ring and a label at each event that the lesson step highlights.
     fn rings(&mut self) {
         self.pen.class("ring");
         for ring in self.input.source.broken.iter().filter(|it| !it.is_failure()) {
@@ -303,7 +309,8 @@ impl Painter<'_> {
         }
     }
 
-    /// Names the two ends of the first orphan, and the two sides of the cut.
+    /// Labels the two sides of the cut, and both ends of the first orphan message (received before the cut
+    /// but sent after it).
     fn remarks(&mut self, orphan: Option<&Flight>) {
         self.pen.class("remark");
         if let Some((from, to)) = orphan.map(|it| self.ends(it)) {

@@ -1,4 +1,4 @@
-//! The nodes' amounts at the cut, and the panel that adds them up.
+//! Computes each node's amount at the cut, and draws the panel that sums them.
 
 use lightcone_engine::sim::{EventKind, Widget};
 use lightcone_words::say;
@@ -11,10 +11,11 @@ use crate::instruments::{Input, Rect};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::{Colour, Tone};
 
-/// A node's amount at the cut.
+/// The amount that a node holds at the cut.
 struct Share {
     held: i64,
-    /// How much of it orphans have brought, and how much of it they will take away.
+    /// The amount that the node received before the cut in messages sent after it. `sent_late` is the amount
+    /// that it sends in such messages.
     arrived_early: i64,
     sent_late: i64,
 }
@@ -22,16 +23,17 @@ struct Share {
 pub(super) struct Amounts {
     shares: Vec<Share>,
     under_way: i64,
-    /// How much there is in all at the present.
+    /// The true total amount in the system at the current time.
     exists: i64,
-    /// Whether what is under way belongs to the sum.
+    /// Whether amounts in flight are included in the sum.
     counts_messages: bool,
-    /// Whether the sum is kept back, until the run has come to the cut or the cut is dragged, and in a question about it.
+    /// Whether the sum is hidden. It is hidden until the run reaches the cut or the cut is dragged, and
+    /// during a question about it.
     is_hidden: bool,
     unit: String,
 }
 
-/// The number that a row begins with, and the unit behind it.
+/// Parses a card row into its leading number and the unit that follows.
 fn number(widget: &Widget) -> Option<(i64, &str)> {
     match widget {
         Widget::Count { count, .. } => Some((i64::from(u32::try_from(*count).ok()?), "")),
@@ -43,7 +45,8 @@ fn number(widget: &Widget) -> Option<(i64, &str)> {
     }
 }
 
-/// Whether transfers alone explain the amounts: no node has crashed, and none of them came twice or changed.
+/// Returns whether transfers alone explain the amounts: no node has crashed, and no transfer was duplicated
+/// or corrupted.
 fn is_accountable(input: &Input<'_>, cut: &Cut) -> bool {
     let trace = input.trace();
     let is_intact = |flight: &Flight| {
@@ -57,7 +60,8 @@ fn is_accountable(input: &Input<'_>, cut: &Cut) -> bool {
 }
 
 impl Amounts {
-    /// Goes back from the cards at the present by the transfers after the cut.
+    /// Computes the amounts at the cut by taking the current card values and undoing the transfers after the
+    /// cut.
     pub(super) fn of(input: &Input<'_>, cut: &Cut) -> Result<Option<Self>, String> {
         let Some(row) = input.spec.fields.first().filter(|_| is_accountable(input, cut)) else {
             return Ok(None);
@@ -96,7 +100,7 @@ impl Amounts {
         }))
     }
 
-    /// A lane's amount with its unit.
+    /// Formats a node's amount at the cut, with its unit.
     pub(super) fn at(&self, lane: usize) -> String {
         format!("{}{}", self.shares[lane].held, self.unit)
     }
@@ -106,13 +110,13 @@ impl Amounts {
             + if self.counts_messages { self.under_way } else { 0 }
     }
 
-    /// The sum with its unit.
+    /// Formats the sum with its unit, or returns `?` if the sum is hidden.
     pub(super) fn total(&self) -> String {
         if self.is_hidden { "?".to_owned() } else { format!("{}{}", self.sum(), self.unit) }
     }
 }
 
-/// The height of the panel below the lanes.
+/// Returns the height of the sum panel below the lanes, in pixels.
 pub(super) fn height(input: &Input<'_>, has_amounts: bool) -> f64 {
     match (has_amounts, input.is_narrow()) {
         (true, true) => 136.0,
@@ -153,7 +157,7 @@ pub(super) fn paint(pen: &mut Pen, input: &Input<'_>, cut: &Cut, amounts: Option
     shares(pen, input, cut, amounts, bar);
 }
 
-/// The amounts end to end and to scale, against what exists.
+/// Draws the amounts as a stacked bar, with a line at the true total.
 fn shares(pen: &mut Pen, input: &Input<'_>, cut: &Cut, amounts: &Amounts, bar: Rect) {
     let all = amounts.shares.iter().map(|it| it.held.max(0)).sum::<i64>() + amounts.under_way;
     let unit = bar.width / (all as f64).max(amounts.exists as f64 * 1.15).max(1.0);
@@ -193,7 +197,7 @@ fn shares(pen: &mut Pen, input: &Input<'_>, cut: &Cut, amounts: &Amounts, bar: R
     pen.line(Point::new(x, top - 8.0), Point::new(x, bar.bottom()), Style::line(Tone::Ink, 3.0));
 }
 
-/// Draws the parts of the bar, and those of its notes that have room.
+/// A painter for the segments of the stacked bar and for those labels that fit.
 struct Blocks<'a> {
     pen: &'a mut Pen,
     font: Font,

@@ -1,6 +1,7 @@
-//! The instrument `history` for a workload: a bar for each call, above the lanes of the nodes.
+//! The `history` instrument for a workload: a bar for each client call, above the lanes of the nodes.
 //!
-//! The marked calls are large and the others recede. Between the nodes only the faults and the way of the marked calls are lit.
+//! Highlighted ("marked") calls are drawn large and the others are faded. Among the messages, only those
+//! affected by faults or belonging to marked calls are highlighted.
 
 mod bar;
 mod paint;
@@ -15,53 +16,55 @@ use crate::instruments::{Instrument, Twin};
 use crate::view::View;
 use crate::words::rough;
 
-/// A client's call.
+/// A request that a workload's client made to a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Call {
-    /// Who made it.
+    /// The client that made the call.
     pub client: NodeId,
-    /// The node that it went to.
+    /// The node that the call was sent to.
     pub node: NodeId,
-    /// The event at which it was made.
+    /// The event in which the call was made.
     pub called: EventId,
-    /// The event at which its answer arrived.
+    /// The event in which the reply arrived, or `None` if it never did.
     pub answered: Option<EventId>,
-    /// When its client stopped waiting.
+    /// The time at which the client stopped waiting for a reply, if it did.
     pub gave_up: Option<TrueTime>,
-    /// What it does: `read`.
+    /// The name of the operation, such as `read`.
     pub verb: String,
-    /// What it carries or is told: `7`. Marked calls with the same value have the same colour.
+    /// The call's argument or result, such as `7`. Highlighted calls with the same value get the same colour.
     pub value: String,
 }
 
-/// Why no order explains a register: a write must take effect by the answer to one call, and after another was made.
+/// Evidence that a register's history is not linearizable: a write would have to take effect both before one
+/// call returned and after a later call began.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Gap {
-    /// The places of the two calls.
+    /// The indices of the two conflicting calls.
     pub calls: [usize; 2],
-    /// What each of them demands.
+    /// A description of the constraint that each of the two calls imposes.
     pub demands: [String; 2],
 }
 
-/// The calls of a whole run.
+/// All client calls of a run, with the verdict to display.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Calls {
-    /// How many nodes serve them. The clients are the nodes after those.
+    /// The number of server nodes. The nodes after these are the clients.
     pub servers: usize,
-    /// In the order in which they were made.
+    /// The calls, in the order in which they were made.
     pub all: Vec<Call>,
-    /// The places of the calls that are large. The last one gets the `note`.
+    /// The indices of the calls to highlight. The verdict in `note` is attached to the last one.
     pub marked: Vec<usize>,
     /// Whether the run fails.
     pub is_failure: bool,
-    /// The verdict in a few words: `7 is missing`. May be empty.
+    /// A short verdict, such as `7 is missing`. May be empty.
     pub note: String,
-    /// The gap, where a register has one.
+    /// Two conflicting calls that make a register's history non-linearizable, if there are any.
     pub gap: Option<Gap>,
 }
 
 impl Calls {
-    /// From when to when a call's bar reaches. Without an answer it ends where its client gave up.
+    /// Returns the start and end times of a call's bar. An unanswered call ends when its client gave up, or
+    /// else at the end of the trace.
     fn stretch(&self, trace: &Trace, place: usize) -> (TrueTime, TrueTime) {
         let call = &self.all[place];
         let end = call.answered.map(|event| trace.at(event)).or(call.gave_up);
@@ -75,7 +78,7 @@ impl Call {
     }
 }
 
-/// Draws the calls of a run that has ended. What comes after the view's present is veiled.
+/// Draws the calls of a finished run. Everything after the view's current time is faded.
 pub fn draw(engine: &Engine, calls: &Calls, view: &View) -> Instrument {
     let trace = engine.trace();
     let traffic = traffic::Traffic::of(engine, calls);

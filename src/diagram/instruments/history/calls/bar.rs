@@ -1,4 +1,4 @@
-//! Fits a call's words into its bar.
+//! Fits a call's label into its bar.
 
 use lightcone_words::say;
 
@@ -8,10 +8,11 @@ use crate::instruments::pen::Pen;
 use crate::shape::{Anchor, Font, Point};
 use crate::theme::Tone;
 
-/// From this height on a bar holds two lines, in pixels.
+/// Minimum height of a bar that holds two lines of text, in pixels.
 const TALL: f64 = 34.0;
 
-/// One line if that can be large, or else the verb above the value, or else what there is room for.
+/// Draws a call's label inside `rect`. Prefers one line in a large font, then the verb above the value, and
+/// truncates as a last resort.
 pub(super) fn label(pen: &mut Pen, call: &Call, rect: Rect, is_wrong: bool) {
     let (room, middle, is_tall) = (rect.width - 8.0, rect.middle(), rect.height >= TALL);
     let (line, above, below) = match call.answered {

@@ -19,13 +19,13 @@ use crate::view::View;
 use crate::words::{carried, rough};
 
 const DASH: &[f64] = &[7.0, 5.0];
-/// The colours of the marked calls. Red and amber are left to harm and delay.
+/// The colours of highlighted calls. Red and amber are reserved for failures and delays.
 const COLOURS: [Colour; 5] = [Colour::Violet, Colour::Azure, Colour::Lime, Colour::Magenta, Colour::Green];
-/// With more calls than this, an unmarked one gets no room for its label.
+/// Maximum number of calls for which the axis reserves label space when no call is highlighted.
 const MAX_LABELLED: usize = 18;
-/// With more messages in sight than this, the hairlines are fainter.
+/// Number of visible background messages above which their lines are drawn fainter.
 const MAX_HAIRLINES: usize = 40;
-/// The side of the target on an arrow's head, in pixels.
+/// Side length of the tap target on an arrowhead, in pixels.
 const TARGET: f64 = 24.0;
 
 struct Painter<'a> {
@@ -36,10 +36,10 @@ struct Painter<'a> {
     pen: Pen,
     is_narrow: bool,
     scale: Scale,
-    /// For each node the middle of its row, and the height of its large bars.
+    /// For each node, the y coordinate of its row's centre and the height of its full-size bars.
     rows: Vec<(f64, f64)>,
     top: f64,
-    /// What a label must not cover.
+    /// The areas that labels must not cover.
     taken: Vec<Rect>,
 }
 
@@ -74,7 +74,8 @@ pub(super) fn paint(engine: &Engine, calls: &Calls, traffic: &Traffic, view: &Vi
     (painter.pen, targets)
 }
 
-/// The camera is on the marked calls and the faults; without marked calls, on the whole run.
+/// Builds a time axis that covers the highlighted calls and the faults, or the whole run if no call is
+/// highlighted.
 fn scale(trace: &Trace, calls: &Calls, traffic: &Traffic, view: &View) -> Scale {
     let is_narrow = view.width < NARROW;
     let (left, right) = if is_narrow { (44.0, view.width - 14.0) } else { (92.0, view.width - 28.0) };
@@ -105,7 +106,10 @@ fn scale(trace: &Trace, calls: &Calls, traffic: &Traffic, view: &View) -> Scale 
     Scale::new(instants, &needs, (left, right))
 }
 
-/// With marked calls the clients stand together above the nodes, the `first` on top; otherwise each stands beside its node.
+/// Computes each node's row centre and bar height.
+///
+/// If calls are highlighted, all clients are above the servers, with `first` on top. Otherwise each client is
+/// next to its server.
 fn rows(trace: &Trace, calls: &Calls, view: &View, top: f64, first: Option<NodeId>) -> Vec<(f64, f64)> {
     let (servers, nodes) = (calls.servers, trace.nodes());
     let is_marked = |node: usize| calls.marked.iter().any(|&it| calls.all[it].client.index() == node);
@@ -167,7 +171,7 @@ impl Painter<'_> {
         let ((from, to), client) = (self.calls.stretch(self.trace, place), self.calls.all[place].client);
         let (y, thick) = self.rows[client.index()];
         let (left, right) = (self.scale.x(from), self.scale.x(to));
-        // A client that gave up on a marked call has gone on below it.
+        // A client that gave up on a highlighted call makes further calls, which are drawn below it.
         let is_passed = |&it: &usize| {
             it > place && self.calls.all[it].client == client && self.calls.stretch(self.trace, it).0 < to
         };
@@ -205,7 +209,7 @@ impl Painter<'_> {
         }
     }
 
-    /// The axis is not to scale, so its times stand at the knots.
+    /// Draws the time labels at the scale's control points, because the axis is not linear.
     fn ruler(&mut self) {
         self.pen.class("ruler");
         let (y, mut free, mut last) = (self.view.height - 9.0, f64::MIN, String::new());
@@ -222,7 +226,8 @@ impl Painter<'_> {
         }
     }
 
-    /// A message's line, if it is in sight. At a client it ends at the edge of the bar.
+    /// Returns the endpoints of a message's line, or `None` if it is not visible. At a client, the line ends
+    /// at the edge of the bar.
     fn line(&self, flight: &Flight) -> Option<(Point, Point)> {
         let (trace, (end, share)) = (self.trace, flight.end);
         let (from, to, sent) =
@@ -287,7 +292,8 @@ impl Painter<'_> {
         }
     }
 
-    /// The heads of the lit arrows that reach a node. Of two that overlap, only the earlier message is a target.
+    /// Returns tap targets on the heads of the highlighted arrows that reach a server. If two overlap, only
+    /// the earlier message gets one.
     fn arrivals(&self, traffic: &Traffic) -> Vec<Target> {
         let target = |flight: &Flight| {
             let (event, (_, head)) = (self.trace.arrivals(flight.message).pop()?, self.line(flight)?);
@@ -317,7 +323,8 @@ impl Painter<'_> {
         self.taken.push(Rect::around(at, (16.0, 16.0)));
     }
 
-    /// The band of a crash or a cut: along its lane, or between the two ends of a link.
+    /// Returns the rectangle for a crash (along its lane) or a cut link (between its two lanes), if it is
+    /// visible.
     fn band(&self, span: &Span) -> Option<Rect> {
         let (left, right) = (self.scale.x(span.from), self.scale.x(span.to.unwrap_or(self.scale.to())));
         let (one, other) = (self.y(*span.nodes.first()?), self.y(*span.nodes.last()?));
@@ -348,7 +355,7 @@ impl Painter<'_> {
         self.pen.hatch(Rect::new(from, y - 6.0, to - from, bottom - y + 6.0), Tone::Lost);
         let font = if self.is_narrow { Font::Bold } else { Font::Title };
         let [first, second] = [0, 1].map(|it| font.width(&demands[it]));
-        // Texts without room beside the gap move over it, and keep apart.
+        // Labels that do not fit beside the gap move over it, without overlapping each other.
         let end = (from - 6.0).min(self.view.width - second - 18.0).max(first + 2.0);
         let start = (to + 6.0).min(self.view.width - second - 2.0).max(end + 12.0);
         for (nth, x, edge, at, anchor) in
@@ -380,7 +387,8 @@ impl Painter<'_> {
         super::bar::label(&mut self.pen, call, rect, is_wrong);
     }
 
-    /// Every crash and cut is named once. Then come the struck messages, and those of the marked calls while there is room.
+    /// Draws labels in order of priority: each crash and cut once, then messages affected by faults, then the
+    /// messages of highlighted calls while space remains.
     fn labels(&mut self, traffic: &Traffic) {
         let (mut said, most) = (Vec::new(), if self.is_narrow { 5 } else { 8 });
         for span in traffic.spans.iter().rev() {
@@ -406,7 +414,7 @@ impl Painter<'_> {
                 && font.width(&whole) < if self.is_narrow { 100.0 } else { 260.0 };
             let what = if is_short { &whole } else { self.trace.label_word(flight.sent) };
             let is_needed = flight.fate < Fate::Stopped;
-            // The bare word of a message that no fault has struck tells nothing.
+            // For a message without a fault, the name alone adds no information.
             let (text, is_telling) = (flight.label(what, alike), is_short || flight.fate != Fate::None);
             if let Some(line) =
                 self.line(flight).filter(|_| is_telling && said.len() < most && !said.contains(&text))
@@ -417,7 +425,8 @@ impl Painter<'_> {
         }
     }
 
-    /// Puts a label on a line, or beside it, where it covers nothing. One that `is_needed` may stand further off.
+    /// Draws a label on or beside a line where it covers nothing, and returns whether it fitted. With
+    /// `is_needed`, more distant positions are also tried.
     fn label(
         &mut self,
         (from, to): (Point, Point),

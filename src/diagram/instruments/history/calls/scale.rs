@@ -1,18 +1,20 @@
-//! An axis of time that keeps the order of all instants, shortens long waits and widens what needs room for a label.
+//! A non-linear time axis that preserves order, shortens long waits and widens intervals that need space for
+//! a label.
 
 use lightcone_engine::base::{Sort, TrueTime};
 
-/// How often the widths are adjusted. Stretches that compete for the room settle within so many rounds.
+/// Number of passes that adjust the interval widths, enough for intervals that compete for space to settle.
 const ROUNDS: usize = 8;
 
-/// Linear between its knots.
+/// A piecewise linear mapping from true time to x coordinates.
 pub(super) struct Scale {
-    /// Instants in rising order, at least two, each with its pixel.
+    /// The control points as `(time, x coordinate)` pairs in ascending order. There are at least two.
     pub(super) knots: Vec<(TrueTime, f64)>,
 }
 
 impl Scale {
-    /// From the first to the last of `instants`. Each of `needs` is a stretch between two of them, and the pixels that it asks for.
+    /// Creates a scale from the earliest to the latest of `instants`. Each item of `needs` is an interval
+    /// between two of the instants, with its requested width in pixels.
     pub(super) fn new(
         mut instants: Vec<TrueTime>,
         needs: &[((TrueTime, TrueTime), f64)],
@@ -42,17 +44,17 @@ impl Scale {
         Self { knots: instants.iter().copied().zip([0.0].into_iter().chain(weights)).map(knot).collect() }
     }
 
-    /// The first instant in sight.
+    /// Returns the earliest visible time.
     pub(super) fn from(&self) -> TrueTime {
         self.knots[0].0
     }
 
-    /// The last one.
+    /// Returns the latest visible time.
     pub(super) fn to(&self) -> TrueTime {
         self.knots[self.knots.len() - 1].0
     }
 
-    /// The pixel of an instant; of one that is out of sight, the edge.
+    /// Returns the x coordinate of a time, clamped to the visible range.
     pub(super) fn x(&self, at: TrueTime) -> f64 {
         let next = self.knots.partition_point(|it| it.0 < at).clamp(1, self.knots.len() - 1);
         let ((from, left), (to, right)) = (self.knots[next - 1], self.knots[next]);

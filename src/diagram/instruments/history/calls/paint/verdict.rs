@@ -1,15 +1,16 @@
-//! The verdict above the calls, and its line to the call that it is about.
+//! Draws the verdict above the calls, and the line to the call that it refers to.
 
 use super::{Calls, Gap, Painter};
 use crate::instruments::Rect;
 use crate::shape::{Font, Point, Style};
 use crate::theme::{Colour, Tone};
 
-/// How far the verdict's line stays from the edge of a bar, in pixels.
+/// Minimum distance between the verdict's pointer line and the edge of a bar, in pixels.
 const CLEARANCE: f64 = 10.0;
 
 impl Painter<'_> {
-    /// Where the verdict belongs, and its tone: the top of the last marked bar, or else the end of the lane that has failed.
+    /// Returns the area that the verdict points at, and the verdict's colour. The area is the last
+    /// highlighted bar, or else the end of the failed node's lane.
     fn subject(&self) -> (Rect, Tone) {
         let halt = self.engine.halt().map_or(self.top, |(event, _)| self.y(self.trace.node(event)));
         let rect =
@@ -21,7 +22,8 @@ impl Painter<'_> {
         self.calls.gap.is_none() && !self.calls.note.is_empty()
     }
 
-    /// Where a line can come down to the subject without meeting another marked bar: its middle, or that of the widest gap.
+    /// Returns an x coordinate at which the verdict's line can reach its target without crossing another
+    /// highlighted bar. Prefers the target's centre, then the centre of the widest gap.
     pub(super) fn free_above(&self) -> Option<f64> {
         let subject = self.subject().0;
         let above = self.calls.marked.iter().map(|&it| self.rect(it)).filter(|it| it.y < subject.y);
@@ -40,7 +42,7 @@ impl Painter<'_> {
         self.free_above().unwrap_or_else(|| self.subject().0.middle().x)
     }
 
-    /// The line from the verdict down to its subject.
+    /// Draws the line from the verdict down to the call or lane that it refers to.
     pub(super) fn pointer(&mut self) {
         let (rect, tone) = self.subject();
         if self.has_pointer() {
@@ -50,7 +52,8 @@ impl Painter<'_> {
         }
     }
 
-    /// The verdict above all rows: over the gap, or else over its subject.
+    /// Draws the verdict above all rows, centred between two conflicting calls or over the call that it
+    /// refers to.
     pub(super) fn note(&mut self) {
         let (Calls { note, is_failure, gap, .. }, (rect, tone)) = (self.calls, self.subject());
         if note.is_empty() {
