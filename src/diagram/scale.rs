@@ -1,5 +1,5 @@
-//! The marks along an axis: at round values, far enough apart to be read, with just the digits that tell them
-//! apart. Must not know what stands on the axis.
+//! Computes axis ticks. They lie at round values, are far enough apart to read, and have just enough digits
+//! to be distinct. Must not depend on what is plotted along the axis.
 
 use lightcone_engine::base::Sort;
 use lightcone_words::say;
@@ -7,13 +7,14 @@ use lightcone_words::say;
 use crate::frame::Frame;
 use crate::picture::Tick;
 
-/// The least distance between two marks, in pixels; where the axis runs down, their texts stand one below the other.
+/// Minimum spacing of axis ticks, in pixels. `APART_DOWN` applies to a vertical axis, where the labels are
+/// stacked.
 const APART: f64 = 76.0;
 const APART_DOWN: f64 = 38.0;
-/// What two marks beside a fold keep from each other at least, in pixels.
+/// Minimum spacing of the two ticks on either side of a collapsed interval, in pixels.
 const NEAR: f64 = 37.0;
 
-/// The marks of a frame.
+/// Returns the ticks for the axis of `frame`.
 pub(crate) fn ticks(frame: &Frame, is_in_seconds: bool) -> Vec<Tick> {
     let apart = if frame.is_vertical { APART_DOWN } else { APART };
     let room = ((frame.right - frame.left) / apart).max(1.0);
@@ -23,12 +24,12 @@ pub(crate) fn ticks(frame: &Frame, is_in_seconds: bool) -> Vec<Tick> {
         let unit = unit_of(frame.window.from.abs().max(frame.window.to.abs()), step, is_in_seconds);
         Box::new(move |value| unit.write(value))
     } else if frame.axis == crate::Axis::Causal {
-        // Bare numbers would be taken for times.
+        // Bare numbers would be mistaken for times.
         Box::new(|value| say!("caption.step", value))
     } else {
         Box::new(|value| format!("{value}"))
     };
-    // There is room for so many at most; and a step may be too small for a float to add.
+    // Bound the number of ticks by the space available, since a step may be too small to change a float.
     let mut last = f64::NEG_INFINITY;
     let pieces = frame.folds.pieces(frame.window);
     let values = pieces.into_iter().flat_map(|(from, to)| {
@@ -38,10 +39,10 @@ pub(crate) fn ticks(frame: &Frame, is_in_seconds: bool) -> Vec<Tick> {
             .take_while(move |&value| value <= to)
     });
     values
-        // A run and a chain have a beginning; before it there is nothing to mark.
+        // Only wall-clock time can be negative; the other axes start at zero.
         .filter(|&value| frame.axis == crate::Axis::Wall || value >= 0.0)
         .map(|value| (frame.x(value), value))
-        // Behind a fold the next round value may stand close to the one before.
+        // After a collapsed interval, the next round value may be too close to the previous one.
         .filter(|&(x, _)| {
             let is_clear = x - last >= NEAR;
             last = if is_clear { x } else { last };
@@ -51,7 +52,8 @@ pub(crate) fn ticks(frame: &Frame, is_in_seconds: bool) -> Vec<Tick> {
         .collect()
 }
 
-/// The marks of stretched time: equal steps of true time, of which those get a text that have room for one, the roundest first.
+/// Returns the labelled ticks and the x coordinates of all ticks for a non-linear time axis. Ticks mark equal
+/// time steps, and get labels where there is space, roundest values first.
 pub(crate) fn stretched_ticks(frame: &Frame, is_in_seconds: bool) -> (Vec<Tick>, Vec<f64>) {
     let window = frame.window;
     let step = time_step(window.length() / 48.0);
@@ -71,9 +73,10 @@ pub(crate) fn stretched_ticks(frame: &Frame, is_in_seconds: bool) -> (Vec<Tick>,
     (ticks, steps().map(|nth| frame.x(nth as f64 * step)).collect())
 }
 
-/// An instant with enough digits to see it move across the window, and to tell it from a tick where time is stretched.
+/// Formats the current time, with enough digits to change visibly as it advances and to differ from nearby
+/// ticks on a non-linear axis.
 pub(crate) fn present(frame: &Frame, value: f64, is_in_seconds: bool) -> String {
-    // A run at its start has a window of no length, which gives no unit.
+    // At the start of a run the visible range is empty, so it implies no unit.
     if value == 0.0 && frame.window.length() < 500.0 {
         return "0".to_owned();
     }
@@ -90,14 +93,16 @@ pub(crate) fn present(frame: &Frame, value: f64, is_in_seconds: bool) -> String 
     unit_of(largest, step, is_in_seconds).write(value)
 }
 
-/// An instant on an even axis that ends at `end`, with the digits that tell multiples of `step` apart.
+/// Formats a time for a linear axis that ends at `end`, with enough digits to distinguish multiples of
+/// `step`.
 pub(crate) fn instant(value: f64, end: f64, step: f64, is_in_seconds: bool) -> String {
     unit_of(end, step, is_in_seconds).write(value)
 }
 
-/// The least of 1, 2 and 5 times a power of ten that is not below `least`, or below it by next to nothing.
+/// Rounds a minimum step size up to 1, 2 or 5 times a power of ten, with a small tolerance for rounding
+/// errors.
 pub fn decimal_step(least: f64) -> f64 {
-    // So far powers of ten and their inverses are exact or next to it.
+    // In this range, powers of ten and their reciprocals are exact or nearly so.
     let least = least.clamp(1e-9, 1e22);
     let mut tens = 1.0;
     let power = if least < 1.0 {
@@ -118,7 +123,8 @@ pub fn decimal_step(least: f64) -> f64 {
         .unwrap_or(10.0 * power)
 }
 
-/// From a minute on, steps are what clocks are divided by.
+/// Rounds a tick interval in nanoseconds up to a round value. Above ten seconds it uses clock intervals such
+/// as 30 s or 5 min.
 fn time_step(least: f64) -> f64 {
     const SECOND: f64 = 1e9;
     const CLOCK: [f64; 9] = [20.0, 30.0, 60.0, 120.0, 300.0, 600.0, 1_800.0, 3_600.0, 7_200.0];
@@ -132,7 +138,7 @@ fn time_step(least: f64) -> f64 {
         .unwrap_or_else(|| decimal_step(least / (3_600.0 * SECOND)) * 3_600.0 * SECOND)
 }
 
-/// How the times along an axis are written: all in one unit, with as many digits as tell them apart.
+/// The format shared by all times on an axis: a unit and a number of decimal places.
 #[derive(Clone, Copy, Debug)]
 struct Unit {
     nanos: f64,
@@ -159,8 +165,8 @@ fn unit_of(largest: f64, step: f64, is_in_seconds: bool) -> Unit {
 impl Unit {
     fn write(self, value: f64) -> String {
         let sign = if value < 0.0 { "−" } else { "" };
-        // Written as whole numbers, since writing any number with so many digits takes far more code, and the axis is
-        // in the first picture.
+        // Format with integers. Fixed-precision float formatting needs far more code, and the axis is part of
+        // the initial download.
         let (digits, parts) = (self.digits, 10_u64.pow(self.digits as u32));
         let all = libm::round((value / self.nanos).abs() * parts as f64) as u64;
         match digits {
@@ -208,7 +214,7 @@ mod tests {
 
     #[test]
     fn steps_are_round_and_the_least_that_reach() {
-        // By logarithms, which the page does without.
+        // The reference uses logarithms, which the page avoids.
         for nth in 0..2_600 {
             let least = libm::pow(10.0, f64::from(nth) / 100.0 - 8.0);
             let power = libm::pow(10.0, libm::floor(libm::log10(least)));

@@ -1,6 +1,7 @@
-//! The simple shapes that every painter can put down, grouped into figures that have names.
+//! The primitive shapes that every painter supports, grouped into named figures.
 //!
-//! Colours are still tones. Must not know what the shapes stand for, nor how they are painted.
+//! Colours are semantic tones, which a theme resolves later. Must not depend on what the shapes represent or
+//! how they are painted.
 
 mod font;
 mod handle;
@@ -15,22 +16,22 @@ pub use self::rect::Rect;
 use crate::hit::Hit;
 use crate::theme::Tone;
 
-/// A point in pixels from the top left.
+/// A point, in pixels from the top-left corner.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Point {
-    /// To the right.
+    /// The horizontal coordinate, increasing to the right.
     pub x: f64,
-    /// Down.
+    /// The vertical coordinate, increasing downwards.
     pub y: f64,
 }
 
 impl Point {
-    /// The point at these pixels.
+    /// Creates a point from pixel coordinates.
     pub const fn new(x: f64, y: f64) -> Self {
         Self { x, y }
     }
 
-    /// The point `share` of the way to another.
+    /// Interpolates linearly between this point (`share` is 0) and `other` (`share` is 1).
     #[must_use]
     pub fn toward(self, other: Self, share: f64) -> Self {
         Self { x: self.x + (other.x - self.x) * share, y: self.y + (other.y - self.y) * share }
@@ -40,38 +41,38 @@ impl Point {
         Self::new(self.x + x, self.y + y)
     }
 
-    /// The step of one pixel towards another point.
+    /// Returns the unit vector from this point towards `other`.
     pub(crate) fn direction(self, other: Self) -> Self {
         let length = self.distance(other).max(1e-9);
         Self::new((other.x - self.x) / length, (other.y - self.y) / length)
     }
 
-    /// The nearest middle at which a box lies within a picture.
+    /// Clamps this point so that a box of size `extent` centred on it lies inside a picture of size `room`.
     pub(crate) fn inside(self, extent: (f64, f64), room: (f64, f64)) -> Self {
         let inside = |at: f64, extent: f64, room: f64| at.min(room - extent / 2.0).max(extent / 2.0);
         Self::new(inside(self.x, extent.0, room.0), inside(self.y, extent.1, room.1))
     }
 
-    /// How far away another point is.
+    /// Returns the Euclidean distance to `other`.
     pub fn distance(self, other: Self) -> f64 {
         ((self.x - other.x) * (self.x - other.x) + (self.y - other.y) * (self.y - other.y)).sqrt()
     }
 }
 
-/// Where a text stands relative to its point.
+/// The horizontal alignment of a text relative to its position.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Anchor {
-    /// It begins there.
+    /// The text starts at the position.
     #[default]
     Start,
-    /// Its middle is there.
+    /// The text is centred on the position.
     Middle,
-    /// It ends there.
+    /// The text ends at the position.
     End,
 }
 
 impl Anchor {
-    /// Where a text of this width begins that is anchored at `x`.
+    /// Returns the left edge of a text of the given width that is anchored at `x`.
     pub fn start(self, x: f64, width: f64) -> f64 {
         match self {
             Self::Start => x,
@@ -81,72 +82,72 @@ impl Anchor {
     }
 }
 
-/// A simple shape.
+/// A drawing primitive.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Shape {
     /// A straight line.
     Line(Point, Point),
-    /// Straight lines from point to point.
+    /// A polyline or polygon.
     Path {
-        /// The points in order.
+        /// The path's vertices, in order.
         points: Vec<Point>,
-        /// Whether the last is joined with the first.
+        /// Whether the last point is joined to the first.
         closed: bool,
     },
-    /// A closed path whose fill fades with the distance from a point, to a twelfth of its opacity.
+    /// A polygon with a radial gradient fill, which fades to a twelfth of its opacity.
     Glow {
-        /// The corners in order.
+        /// The polygon's vertices, in order.
         points: Vec<Point>,
-        /// Where the fill is strongest.
+        /// The centre of the gradient, where the fill is strongest.
         at: Point,
-        /// The distance at which it is faintest, in pixels.
+        /// The distance from the centre at which the gradient is faintest, in pixels.
         radius: f64,
     },
     /// A circle.
     Circle {
-        /// Its centre.
+        /// The circle's centre.
         at: Point,
-        /// Its radius in pixels.
+        /// The radius in pixels.
         radius: f64,
     },
-    /// An upright rectangle.
+    /// An axis-aligned rectangle.
     Rect {
-        /// Its upper left corner.
+        /// The top-left corner.
         at: Point,
-        /// Its width in pixels.
+        /// The width in pixels.
         width: f64,
-        /// Its height in pixels.
+        /// The height in pixels.
         height: f64,
-        /// The radius of its corners in pixels.
+        /// The corner radius in pixels.
         round: f64,
     },
-    /// A line of text. Its point is on the base line.
+    /// A single line of text.
     Text {
-        /// Where.
+        /// The anchor point on the text's baseline.
         at: Point,
-        /// What it says.
+        /// The text to draw.
         text: String,
-        /// Where it stands relative to the point.
+        /// The text's horizontal alignment relative to `at`.
         anchor: Anchor,
-        /// Which letters.
+        /// The text's font.
         font: Font,
     },
 }
 
-/// How a shape is put down. Shapes of equal style are put down together.
+/// The fill and stroke of a shape. Shapes with equal styles are painted in one batch.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Style {
-    /// What fills it.
+    /// The fill colour, or `None` for no fill.
     pub fill: Option<Tone>,
-    /// What its line is drawn with.
+    /// The stroke colour, or `None` for no stroke.
     pub stroke: Option<Tone>,
-    /// How wide the line is, in pixels.
+    /// The stroke width, in pixels.
     pub width: f64,
-    /// The lengths of dashes and gaps in pixels; none for a solid line.
+    /// The alternating lengths of dashes and gaps, in pixels. Empty for a solid line.
     pub dash: &'static [f64],
-    /// Whether the ends of lines and dashes are round.
+    /// Whether lines and dashes have round caps.
     pub is_round: bool,
-    /// How much it covers, from 0 to 1.
+    /// The opacity, from 0 (transparent) to 1 (opaque).
     pub opacity: f64,
 }
 
@@ -154,113 +155,113 @@ impl Style {
     const NONE: Self =
         Self { fill: None, stroke: None, width: 0.0, dash: &[], is_round: false, opacity: 1.0 };
 
-    /// Filled with a tone.
+    /// Creates a style with a fill and no stroke.
     pub const fn fill(tone: Tone) -> Self {
         Self { fill: Some(tone), ..Self::NONE }
     }
 
-    /// Drawn with a line.
+    /// Creates a style with a stroke and no fill.
     pub const fn line(tone: Tone, width: f64) -> Self {
         Self { stroke: Some(tone), width, ..Self::NONE }
     }
 
-    /// The same, with a line around it as well.
+    /// Returns this style with an outline of the given colour and width.
     #[must_use]
     pub const fn edged(self, tone: Tone, width: f64) -> Self {
         Self { stroke: Some(tone), width, ..self }
     }
 
-    /// The same, dashed.
+    /// Returns this style with the given dash pattern.
     #[must_use]
     pub const fn dashed(self, dash: &'static [f64]) -> Self {
         Self { dash, ..self }
     }
 
-    /// The same, with round ends.
+    /// Returns this style with round line caps.
     #[must_use]
     pub const fn round(self) -> Self {
         Self { is_round: true, ..self }
     }
 
-    /// The same, covering less.
+    /// Returns this style with the given opacity.
     #[must_use]
     pub const fn faint(self, opacity: f64) -> Self {
         Self { opacity, ..self }
     }
 }
 
-/// Shapes that belong together: one thing in the picture.
+/// A named group of shapes that forms one element of a drawing.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Figure {
-    /// The class of the thing, for the page's style: `event`, `arrow`, `lane`.
+    /// The element's CSS class, such as `event`, `arrow` or `lane`.
     pub class: &'static str,
-    /// A second class: which kind of it.
+    /// A second CSS class that gives the element's subtype.
     pub kind: &'static str,
-    /// Its tone.
+    /// The figure's main colour.
     pub tone: Tone,
-    /// What it is called in speech; empty for what only decorates.
+    /// The accessible name, for screen readers. Empty for decorative figures.
     pub name: String,
-    /// What it is, for a pointer.
+    /// The hit-test target that the figure represents, if any.
     pub hit: Option<Hit>,
-    /// Its shapes, from the lowest to the uppermost.
+    /// The figure's shapes, from back to front.
     pub shapes: Vec<(Shape, Style)>,
 }
 
 impl Figure {
-    /// A figure without a name.
+    /// Creates an empty, unnamed figure.
     pub fn new(class: &'static str, kind: &'static str, tone: Tone) -> Self {
         Self { class, kind, tone, name: String::new(), hit: None, shapes: Vec::new() }
     }
 
-    /// The same with a further shape on top.
+    /// Adds a shape on top of the figure's existing shapes.
     #[must_use]
     pub fn with(mut self, shape: Shape, style: Style) -> Self {
         self.shapes.push((shape, style));
         self
     }
 
-    /// The same with a name for speech and for a pointer.
+    /// Sets the figure's accessible name and hit-test target.
     #[must_use]
     pub fn named(self, name: String, hit: Option<Hit>) -> Self {
         Self { name, hit, ..self }
     }
 }
 
-/// A picture as shapes, in layers from the lowest to the uppermost.
+/// A picture made of shapes, in layers from back to front.
 ///
-/// Within a layer the order means nothing, so that a painter may put shapes of equal style down at once.
+/// The order within a layer is not significant, so a painter may batch shapes that have the same style.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Drawing {
     /// The width in pixels.
     pub width: f64,
     /// The height in pixels.
     pub height: f64,
-    /// What the drawing is called.
+    /// The drawing's title.
     pub title: String,
-    /// What it shows, in a sentence or two.
+    /// A summary of the drawing in a sentence or two.
     pub description: String,
-    /// The layers.
+    /// The layers of figures, from back to front.
     pub layers: Vec<Vec<Figure>>,
 }
 
-/// How many primitives a drawing takes to paint.
+/// The number of primitives needed to paint a drawing.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Weight {
-    /// Line segments that are stroked.
+    /// The number of stroked line segments.
     pub segments: usize,
-    /// Areas that are filled, and closed shapes that are stroked as one.
+    /// The number of closed shapes, whether filled or stroked.
     pub areas: usize,
-    /// Lines of text.
+    /// The number of lines of text.
     pub texts: usize,
 }
 
 impl Drawing {
-    /// All shapes with their styles, from the lowest to the uppermost.
+    /// Returns all shapes with their styles, from back to front.
     pub fn shapes(&self) -> impl Iterator<Item = &(Shape, Style)> {
         self.layers.iter().flatten().flat_map(|figure| &figure.shapes)
     }
 
-    /// What it takes to paint.
+    /// Counts the primitives needed to paint the drawing.
     pub fn weight(&self) -> Weight {
         let mut weight = Weight::default();
         for (shape, _) in self.shapes() {

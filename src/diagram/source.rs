@@ -1,6 +1,6 @@
-//! What a picture is made from: the trace, what was worked out from it, and what the engine says of the present.
+//! The input to a diagram: the trace, the analyses derived from it, and the engine's current state.
 //!
-//! Must not know what the picture looks like.
+//! Must not depend on the diagram's appearance.
 
 use lightcone_analysis::Causality;
 use lightcone_engine::base::{EventId, MessageId, TrueTime};
@@ -8,42 +8,42 @@ use lightcone_engine::sim::{FateEntry, FaultSetting, InFlight, SpanKind, Topolog
 
 use crate::index::Index;
 
-/// The share of its way at which an instrument draws a message that waits in a queue.
+/// Position at which an instrument draws a queued message, as a fraction of its path.
 pub(crate) const QUEUED: f64 = 0.15;
 
-/// The clock whose stamps stand beside events.
+/// The clock whose timestamps are shown beside events.
 #[derive(Clone, Copy)]
 pub struct Stamps<'a> {
-    /// Its title, for speech: `Lamport`.
+    /// The clock's name for screen readers, such as `Lamport`.
     pub title: &'a str,
-    /// An event's stamp as it is written beside it.
+    /// A callback that formats an event's timestamp.
     pub of: &'a dyn Fn(EventId) -> String,
 }
 
-/// An event that breaks a claim, or that a lesson points at.
+/// An event to highlight because it violates a claim or a lesson refers to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Broken {
-    /// The event.
+    /// The event to highlight.
     pub event: EventId,
-    /// An earlier event that it contradicts, if there is one.
+    /// An earlier event that the highlighted event contradicts, if any.
     pub against: Option<EventId>,
-    /// What happened there, in a few words: `one command, two burns`.
+    /// A short description of what happened, such as `one command, two burns`.
     pub says: String,
-    /// Its colour.
+    /// The highlight's colour.
     pub tone: crate::Tone,
-    /// The fault whose colour it has instead, by its id.
+    /// The ID of a fault whose colour overrides `tone`, if any.
     pub fault: Option<&'static str>,
 }
 
 impl Broken {
-    /// Whether it breaks a claim, and is not only pointed at.
+    /// Returns whether the event violates a claim, as opposed to being pointed out by a lesson.
     pub fn is_failure(&self) -> bool {
         self.tone == crate::Tone::Lost && self.fault.is_none()
     }
 }
 
-/// How long a lost message would have taken, in nanoseconds: as long as the last one before it between the same two nodes, or
-/// else between any.
+/// Estimates the latency that a lost message would have had, in nanoseconds. It uses the latest recent
+/// message between the same two nodes, or else between any nodes.
 pub(crate) fn flight_time(trace: &Trace, message: MessageId) -> Option<f64> {
     const MAX_LOOKED_AT: u32 = 32;
     let sent = trace.sent(message)?;
@@ -62,8 +62,9 @@ pub(crate) fn flight_time(trace: &Trace, message: MessageId) -> Option<f64> {
         .or_else(|| earlier().find_map(time))
 }
 
-/// When a packet was lost at a receiver that is down, if that was before `now`. Such a loss is no turn, so the engine has the
-/// packet in flight until the next one.
+/// Returns the time at which `packet` reached a crashed receiver and was lost, if that is before `now`.
+///
+/// Such a loss is not a turn, so the engine still lists the packet as in flight until its next turn.
 pub(crate) fn lost_at(trace: &Trace, packet: &InFlight, now: TrueTime) -> Option<TrueTime> {
     let due = trace.now() + packet.remaining;
     let is_down = || {
@@ -74,31 +75,31 @@ pub(crate) fn lost_at(trace: &Trace, packet: &InFlight, now: TrueTime) -> Option
     (packet.is_last_hop && packet.held_by.is_none() && due < now && is_down()).then_some(due)
 }
 
-/// What a picture is made from.
+/// The trace, analyses and engine state from which a diagram is built.
 #[derive(Clone, Copy)]
 pub struct Source<'a> {
-    /// What happened, up to its mark.
+    /// The trace of the run, up to its current position.
     pub trace: &'a Trace,
-    /// The lookup table of that trace, which must have followed it along the view's axis.
+    /// The trace's lookup index. It must be up to date for the view's axis.
     pub index: &'a Index,
-    /// Which events of that trace happened before which, up to the same mark.
+    /// The happened-before relation of the trace, up to its current position.
     pub causality: &'a Causality,
-    /// The copies of messages that are under way, in the order of their names, if the trace is of a run.
+    /// The packets in flight, sorted by packet name. Empty if the trace does not come from a simulation.
     pub in_flight: &'a [InFlight],
-    /// The faults of the run, for the words of the assumptions that they break.
+    /// The run's fault settings, used to name the assumptions that they break.
     pub faults: &'a [FaultSetting],
-    /// The links, which tell how far along its way a message was lost.
+    /// The network topology, if known. It determines how far a lost message had travelled.
     pub topology: Option<&'a Topology>,
-    /// The stamps to write beside events, if any.
+    /// The timestamps to show beside events, if any.
     pub stamps: Option<Stamps<'a>>,
-    /// The events that break a claim.
+    /// The events to highlight, such as those that violate a claim.
     pub broken: &'a [Broken],
-    /// The former run, which is drawn faintly below this one.
+    /// The previous run, if any, drawn faintly behind this one.
     pub ghost: Option<&'a Source<'a>>,
 }
 
 impl<'a> Source<'a> {
-    /// A trace alone, such as an imported log.
+    /// Creates a source from a trace without engine state, such as an imported log.
     pub fn new(trace: &'a Trace, index: &'a Index, causality: &'a Causality) -> Self {
         Self {
             trace,
@@ -113,20 +114,21 @@ impl<'a> Source<'a> {
         }
     }
 
-    /// The copies of a message that are under way.
+    /// Returns the copies of `message` that are in flight.
     pub(crate) fn copies_in_flight(&self, message: MessageId) -> &'a [InFlight] {
         let first = self.in_flight.partition_point(|packet| packet.message < message);
         let last = self.in_flight.partition_point(|packet| packet.message <= message);
         &self.in_flight[first..last]
     }
 
-    /// How much of the way from the sender's lane to the receiver's a message had made when it was lost.
+    /// Returns the fraction of the distance from sender to receiver that a message had covered when it was
+    /// lost.
     ///
-    /// A link loses a packet somewhere along it, so that it is drawn halfway along the link. Without the
-    /// links, or behind the last hop that is known, at least one more hop is taken to be ahead.
+    /// A loss on a link counts as halfway along that link. If the link is known not to end at the receiver,
+    /// one more hop is assumed to remain.
     pub(crate) fn way_made(&self, entry: &FateEntry) -> f64 {
         if entry.link.is_none() {
-            // At the receiver's door, unless there was no way on from where it was.
+            // The message was lost at the receiver, unless it had no onward route.
             let is_stranded = entry.fault == "network";
             let hops = f64::from(entry.hop);
             return if is_stranded { hops / (hops + 1.0) } else { 1.0 };
@@ -135,7 +137,7 @@ impl<'a> Source<'a> {
             return 1.0;
         }
         let by_hand = entry.effect == "dropped";
-        // What is picked out of the air by hand is on the hop that it began last.
+        // A manually dropped packet is on the hop that it started most recently.
         let hop = f64::from(if by_hand { entry.hop.saturating_sub(1) } else { entry.hop });
         let link = entry.link.and_then(|link| self.topology?.links.get(link.index()));
         let is_last = link.is_none_or(|link| link.to == self.trace.receiver(entry.message));

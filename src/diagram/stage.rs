@@ -1,14 +1,14 @@
-//! The stage: the space-time diagram with a card for each node, which rides on the present.
+//! The stage: a space-time diagram with a state card for each node, which moves along with the current time.
 //!
-//! | module | draws |
+//! | Module | Purpose |
 //! |---|---|
-//! | `card`, `widgets`, `log`, `icons` | a node with what it holds |
-//! | `chip` | what a message carries, and all other boxed labels |
-//! | `faces` | the two faces of a traitor |
-//! | `backdrop` | stars and the Earth |
-//! | `fit` | nothing: it says how far the picture shrinks in a small room |
-//! | `spotlight` | nothing: it says what is lit |
-//! | `stretch` | nothing: it gives short flights and close marks more of the axis |
+//! | `card`, `widgets`, `log`, `icons` | draw a node and its state |
+//! | `chip` | draws message labels and all other boxed labels |
+//! | `faces` | draws the two faces of a traitor (a Byzantine node) |
+//! | `backdrop` | draws the stars and the Earth |
+//! | `fit` | computes how far the picture shrinks in a small space |
+//! | `spotlight` | selects what is highlighted |
+//! | `stretch` | gives fast messages and closely spaced events more of the axis |
 
 pub(crate) mod backdrop;
 pub(crate) mod card;
@@ -36,81 +36,86 @@ use crate::place::BADGE;
 use crate::shape::{Drawing, Figure, Point, Rect};
 use crate::theme::Tone;
 
-/// With more nodes than this there are no cards.
+/// Maximum number of nodes for which state cards are shown.
 const MAX_CARDS: usize = 100;
 
-/// What the stage shows beyond the trace. The default shows nothing more.
+/// Content shown on the stage in addition to the trace, such as node cards. The default adds nothing.
 #[derive(Clone, Default)]
 #[non_exhaustive]
 pub struct Staging<'a> {
-    /// The cards, by node.
+    /// The state cards, indexed by node.
     pub cards: Vec<CardView>,
-    /// The run, whose programs say what their messages carry.
+    /// The running simulation, if any. Its programs supply the labels for their messages.
     pub engine: Option<&'a Engine>,
-    /// The stretched scale of true time, from [`stretched`](crate::stretched); `None` for time to scale.
+    /// A non-linear time scale from [`stretched`](crate::stretched), or `None` for a linear one.
     pub stretch: Option<Folds>,
-    /// Whether faults that an arrow does not show get signs.
+    /// Whether to draw symbols for faults that arrows alone do not show.
     pub(crate) has_fault_signs: bool,
-    /// Whether lost messages go without their reasons.
+    /// Whether to omit the labels that say why messages were lost.
     pub(crate) has_bare_losses: bool,
-    /// The instants at which a count of flames rose on a node's card.
+    /// The nodes and times at which a flame counter on a card increased. Each is marked with a flame on the
+    /// lane.
     pub flames: Vec<(NodeId, TrueTime)>,
-    /// A step's fuses and marks.
+    /// The timeout indicators and markers that a lesson step adds.
     #[doc(hidden)]
     pub aids: crate::aids::LaneAids,
-    /// How far the cones have yet to open, from 0 to 1.
+    /// The remaining part of the causal cones' opening animation, from 0 (fully open) to 1 (closed).
     pub cones_closed: f64,
-    /// Whether the lanes are a strip below an instrument.
+    /// Whether the diagram is drawn as a compact strip below an instrument.
     #[doc(hidden)]
     pub is_strip: bool,
-    /// The nodes, rows and parts that are left out, by their ids.
+    /// The IDs of the nodes, card rows and other parts to hide.
     #[doc(hidden)]
     pub absent: Vec<String>,
-    /// The view's lanes together with those whose places are kept free; empty if there are none such.
+    /// The view's lanes together with hidden lanes whose space is reserved. Empty if no space is reserved.
     #[doc(hidden)]
     pub seats: Vec<NodeId>,
-    /// For how many rows the cards keep room, although they may show fewer yet.
+    /// The number of rows for which cards reserve space, even while they show fewer.
     #[doc(hidden)]
     pub reserved_rows: usize,
-    /// Whether the ruler is in seconds even where it ends before the first.
+    /// Whether the time axis is labelled in seconds even if it ends before one second.
     #[doc(hidden)]
     pub is_in_seconds: bool,
-    /// Whether cards stand below the lanes where they have no room for their rows beside them.
+    /// Whether cards move below the lanes when their rows do not fit beside them.
     #[doc(hidden)]
     pub docks_cards: bool,
-    /// What the picture is about; without it all is lit.
+    /// The elements to highlight while the rest are dimmed, or `None` to dim nothing.
     #[doc(hidden)]
     pub spotlight: Option<Spotlight>,
-    /// The message under the pointer or in focus. Under a spotlight it gets a label.
+    /// The hovered or focused message. It gets a label even if the spotlight dims it.
     #[doc(hidden)]
     pub pointed_message: Option<MessageId>,
-    /// The same for an event.
+    /// The hovered or focused event. It gets a label even if the spotlight dims it.
     #[doc(hidden)]
     pub pointed_event: Option<EventId>,
-    /// Whether links are drawn before any is cut, so that the picture keeps its measures when one is.
+    /// Whether links are drawn even while none is cut, so that cutting one does not change the layout.
     #[doc(hidden)]
     pub has_wires: bool,
-    /// Whether chips have only their messages' labels, without what the programs say they carry.
+    /// Whether message labels show only the message's name, without the contents that its program describes.
     #[doc(hidden)]
     pub has_plain_chips: bool,
-    /// Whether a stamp is left out rather than written to the left of an earlier one of its instant.
+    /// Whether the timestamps of a node's simultaneous events must appear in left-to-right order. One that
+    /// does not fit in order is omitted.
     #[doc(hidden)]
     pub orders_stamps: bool,
-    /// The nodes on which a failed check of all nodes stands, the last with its words; empty for all.
+    /// The nodes on which a failed system-wide check is marked; empty means all. The last one also gets the
+    /// label.
     #[doc(hidden)]
     pub victims: Vec<NodeId>,
-    /// The messages on which a tap acts, each with the sign of its badge.
+    /// The messages that respond to a tap, each with the symbol for its badge.
     #[doc(hidden)]
     pub badges: BTreeMap<MessageId, &'static str>,
 }
 
 impl<'a> Staging<'a> {
-    /// The cards of a run at an instant after its last turn, with their first rows.
+    /// Creates the node cards of a run, each showing its first few rows. `at` is a time at or after the
+    /// engine's last turn.
     pub fn of(engine: &'a Engine, at: TrueTime) -> Self {
         Self::picking(engine, at, &[])
     }
 
-    /// The same with the rows that a lesson picks: ids of nodes, each with labels of rows.
+    /// Creates the node cards of a run, showing the rows that a lesson selects. `picks` pairs node IDs with
+    /// row labels.
     pub fn picking(engine: &'a Engine, at: TrueTime, picks: &[(String, Vec<String>)]) -> Self {
         let trace = engine.trace();
         let cards = if trace.nodes() <= MAX_CARDS { engine.cards(at) } else { Vec::new() };
@@ -124,7 +129,7 @@ impl<'a> Staging<'a> {
         Self { cards, engine: Some(engine), ..Self::default() }
     }
 
-    /// Leaves out these nodes, rows and parts.
+    /// Hides the nodes, card rows and other parts with the given IDs.
     #[doc(hidden)]
     pub fn leave_out(&mut self, absent: &[String]) {
         for id in absent {
@@ -136,13 +141,13 @@ impl<'a> Staging<'a> {
         self.absent = absent.to_vec();
     }
 
-    /// Whether a failed check of all nodes stands on this one.
+    /// Returns whether a failed system-wide check is marked on `node`.
     #[doc(hidden)]
     pub fn is_victim(&self, node: NodeId) -> bool {
         self.victims.is_empty() || self.victims.contains(&node)
     }
 
-    /// Cards with icon and name alone, for a log or a figure.
+    /// Creates cards that show only an icon and a name, for an imported log or a hand-written figure.
     pub fn of_log(trace: &Trace) -> Self {
         let nodes = NodeId::first(if trace.nodes() <= MAX_CARDS { trace.nodes() } else { 0 });
         let card = |node| CardView::of(NodeCard::named(node, trace.shown_name(node)), &[]);
@@ -150,90 +155,93 @@ impl<'a> Staging<'a> {
     }
 }
 
-/// A space-time diagram with its cards.
+/// A laid-out space-time diagram with its node cards.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Stage {
-    /// The diagram.
+    /// The space-time diagram.
     pub picture: Picture,
-    /// The cards of the lanes in sight.
+    /// The cards of the visible lanes.
     pub cards: Vec<PlacedCard>,
     pub(crate) details: Details,
 }
 
-/// What is drawn beyond the fields of a [`Picture`], which users build and which therefore gets no new ones.
+/// Layout data that supplements a [`Picture`]. Users construct that struct, so adding fields to it would
+/// break them.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Details {
-    /// The messages that answer a request.
+    /// The messages that are replies.
     pub replies: BTreeSet<MessageId>,
-    /// The replies that refuse.
+    /// The replies that reject a request.
     pub refusals: BTreeSet<MessageId>,
-    /// The messages outside the spotlight.
+    /// The messages outside the spotlight, which are drawn as thin lines.
     pub hairlines: BTreeSet<MessageId>,
-    /// The lit messages, where others are dimmed.
+    /// The messages that are highlighted while others are dimmed.
     pub glowing: BTreeSet<MessageId>,
-    /// The events outside the spotlight.
+    /// The events outside the spotlight, which are dimmed.
     pub dimmed: BTreeSet<EventId>,
-    /// See [`Spotlight::is_sparse`].
+    /// Whether the diagram uses a lesson's reduced labelling. See [`Spotlight::is_sparse`].
     pub is_sparse: bool,
-    /// The receives by which an attacker overheard a message.
+    /// The receive events in which an attacker eavesdropped on a message.
     pub overheard: BTreeSet<EventId>,
-    /// The nodes that are traitors.
+    /// The Byzantine nodes.
     pub traitors: Vec<NodeId>,
-    /// The face that sent each lit message of a traitor.
+    /// For each highlighted message from a Byzantine node, which of the node's two program instances sent it.
     pub faces: BTreeMap<MessageId, Face>,
-    /// The signs of faults and of an open question, on the screen.
+    /// The symbols for faults and for an unanswered question, in screen coordinates.
     pub signs: Vec<Figure>,
-    /// What an open question is about, in sentences.
+    /// Sentences that describe what the current lesson question asks about.
     pub asked: Vec<String>,
-    /// The tones of bands, by their index.
+    /// The colours of bands, keyed by band index.
     pub band_tones: BTreeMap<usize, Tone>,
-    /// The ruler's marks without a text.
+    /// The x coordinates of the unlabelled axis ticks.
     pub minor_ticks: Vec<f64>,
-    /// The boxes of the wires that are whole. Those that are cut are bands of the picture.
+    /// The bounding boxes of the wires drawn for intact links. Cut links are in `Picture::bands` instead.
     pub wires: Vec<crate::Band>,
-    /// The fuses and marks.
+    /// The laid-out timeout indicators and markers of a lesson step.
     pub aids: crate::aids::Placed,
-    /// Where flames stand, on the screen.
+    /// The positions of the flame icons, in screen coordinates.
     pub flames: Vec<Point>,
-    /// See [`Staging::cones_closed`].
+    /// The remaining part of the cones' opening animation. See [`Staging::cones_closed`].
     pub cones_closed: f64,
-    /// The arrows that labels name, by the labels' indices.
+    /// The arrow that each label describes, keyed by label index.
     pub owners: BTreeMap<usize, Hit>,
-    /// Each badge's message and sign, and its middle on the screen.
+    /// Each badge's message, symbol and centre in screen coordinates.
     pub badges: Vec<(Hit, &'static str, Point)>,
-    /// Where the labels with an owner stand.
+    /// The positions of the labels that belong to a message or an event.
     pub seats: Vec<crate::layout::Seat>,
-    /// How many labels found no clean place and are drawn all the same.
+    /// The number of labels that are drawn although no clear position was found for them.
     pub misplaced: usize,
 }
 
 impl Stage {
-    /// The stage as shapes, without its backdrop.
+    /// Converts the diagram and its cards to shapes, excluding the backdrop.
     pub fn draw(&self) -> Drawing {
         let cards = self.cards.iter().map(card::figure);
         crate::draw::drawing(&self.picture, &self.details, cards.collect())
     }
 
-    /// Stars and the Earth, to stand behind the stage where its nodes are satellites and stations.
+    /// Draws the stars and the Earth that go behind satellites and ground stations. Returns `None` if the
+    /// scene has no backdrop.
     pub fn backdrop(&self) -> Option<Drawing> {
         backdrop::behind_lanes(self)
     }
 
-    /// What is at a point of the screen: a card stands for its node.
+    /// Returns the element at the screen position `at`, if any. A hit on a card returns its node.
     pub fn hit(&self, at: Point) -> Option<Hit> {
         let card = self.cards.iter().find(|card| card.contains(at));
         card.map(|card| Hit::Node(card.view.node)).or_else(|| self.hit_on_lanes(at))
     }
 
-    /// The same without the cards. A badge stands for its message.
+    /// Returns the element at the screen position `at`, ignoring cards. A hit on a badge returns its message.
     #[doc(hidden)]
     pub fn hit_on_lanes(&self, at: Point) -> Option<Hit> {
         let badge = self.details.badges.iter().find(|badge| badge.2.distance(at) <= BADGE / 2.0 + 1.0);
         badge.map(|badge| badge.0).or_else(|| self.picture.hit(at))
     }
 
-    /// Where on the screen a message's button belongs: on its chip and its badge, or else on its arrow.
+    /// Returns the screen area for a message's button. It covers the message's label and badge, or else part
+    /// of its arrow.
     #[doc(hidden)]
     pub fn button_of(&self, arrow: &Arrow) -> Rect {
         let (picture, hit) = (&self.picture, Hit::Message(arrow.message, arrow.copy));
@@ -241,7 +249,7 @@ impl Stage {
         let badge = self.details.badges.iter().find(|badge| badge.0 == hit);
         let badge = badge.map(|badge| Rect::around(badge.2, (BADGE, BADGE)));
         let area = chip.into_iter().chain(badge).reduce(Rect::joined).unwrap_or_else(|| {
-            // An arrow's middle may lie on a mark of a lane that it crosses.
+            // The middle of an arrow may coincide with an event on a lane that it crosses.
             let places =
                 [0.5, 0.25, 0.75, 0.36, 0.64].map(|it| picture.frame.turned(arrow.from.toward(arrow.to, it)));
             Rect::around(
@@ -253,13 +261,13 @@ impl Stage {
     }
 }
 
-/// An icon alone, in a square of so many pixels.
+/// Draws a single icon in a square of `size` pixels.
 pub fn icon(icon: Icon, size: f64) -> Drawing {
     let figure = icons::figure(icon, Point::new(size / 2.0, size / 2.0), size / icons::SIZE);
     Drawing { width: size, height: size, layers: vec![vec![figure]], ..Drawing::default() }
 }
 
-/// An icon above a widget, for the tile of a lesson.
+/// Draws an icon above a widget, as the picture on a lesson's tile.
 pub fn emblem(icon: Icon, widget: &Widget, (width, height): (f64, f64)) -> Drawing {
     let icon = icons::figure(icon, Point::new(width / 2.0, 0.32 * height), 0.9);
     let drawn = widgets::draw(widget, width - 12.0);

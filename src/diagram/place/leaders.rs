@@ -1,19 +1,23 @@
-//! Finds the nearest clean place for a label that has none at its subject. A line then leads back.
+//! Finds the nearest clear position for a label that does not fit beside its subject. A leader line then
+//! connects the two.
 
 use super::{DOUBT, FLAW, Field, Obstacle, Wish};
 use crate::shape::{Point, Rect};
 
-/// The distance between the places that are tried.
+/// Spacing of the grid of candidate label positions, in pixels.
 const GRID: f64 = 5.0;
-/// The least length of a leader.
+/// Minimum length of a leader line, in pixels.
 const MIN_LENGTH: f64 = 9.0;
-/// What a leader costs for each arrow that it crosses, and for each label that it passes below or leader that it crosses.
+/// Cost of a leader line crossing an arrow. `PASSING` is the cost of crossing a label or another leader line.
 const CROSSING: f64 = 20.0;
 const PASSING: f64 = FLAW / 2.0;
 
 impl Field {
-    /// A label's middle, its leader's foot, which is one of `feet`, and their cost with the leader's length, if that is
-    /// below `limit`. `labels` are the boxes that a leader should keep off.
+    /// Finds the cheapest position for a label that is connected by a leader line to one of the points in
+    /// `feet`.
+    ///
+    /// Returns the label's centre, the chosen point and the cost (which includes the line's length), or
+    /// `None` if nothing costs less than `limit`. `labels` are the boxes that the line should avoid.
     pub(crate) fn led(
         &self,
         wish: &Wish<'_>,
@@ -21,7 +25,7 @@ impl Field {
         labels: &[Rect],
         limit: f64,
     ) -> Option<(Point, Point, f64)> {
-        // A line that ends below another label, or on another arrow, would seem to belong to that one.
+        // A line that ends under another label or on another arrow would seem to point at that instead.
         let is_bare = |foot: &Point| {
             let spot = Rect::around(*foot, (0.0, 0.0));
             !labels.iter().any(|label| label.overlaps(spot.grown(2.0, 2.0))) && self.stray(spot, wish) < DOUBT
@@ -33,7 +37,7 @@ impl Field {
         let steps = |from: f64, to: f64| {
             (0..=((to - from) / GRID) as u32).map(move |nth| from + GRID * f64::from(nth))
         };
-        // It stands off every arrow, its own too.
+        // The label must avoid every arrow, including its own.
         let wish = Wish { arrows: &[], ..*wish };
         let (mut best, mut least) = (None, limit);
         for x in steps(reach.x.max(half.x + 2.5), reach.right().min(self.width - half.x)) {
@@ -61,7 +65,8 @@ impl Field {
         best
     }
 
-    /// The cost of what a leader crosses before its foot.
+    /// Returns the cost of the arrows and other leaders crossed by a leader line from `from` to just before
+    /// `foot`.
     fn crossed(&self, from: Point, foot: Point) -> f64 {
         let side = |a: Point, b: Point, at: Point| (b.x - a.x) * (at.y - a.y) - (b.y - a.y) * (at.x - a.x);
         let to = foot.toward(from, 3.0 / foot.distance(from).max(3.0));

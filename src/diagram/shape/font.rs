@@ -1,60 +1,60 @@
-//! The fonts of pictures, and how much room a text takes in each.
+//! The fonts used in drawings, and estimates of text size.
 
-/// How a text is set.
+/// A text style: size, weight and, for some, a background box.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Font {
-    /// Words in charts: 11 px, with a halo.
+    /// Text in charts: 11 px, with a halo.
     #[default]
     Words,
-    /// Names and numbers of equal width in charts: 11 px, with a halo.
+    /// Monospaced names and numbers in charts: 11 px, with a halo.
     Code,
-    /// Small numbers of equal width in charts: 10 px, with a halo.
+    /// Small monospaced numbers in charts: 10 px, with a halo.
     Stamp,
-    /// What a chart is about, in a few bold words: 13 px, with a halo.
+    /// A chart's main annotation: 13 px, bold, with a halo.
     Call,
-    /// Remarks and the labels of a card's rows: 12 px.
+    /// Notes, and row labels on node cards: 12 px.
     Small,
-    /// Names and short texts on the stage: 13 px, bold.
+    /// Names and short texts in the main picture: 13 px, bold.
     Bold,
-    /// A value on a card: 15 px, bold.
+    /// A value on a node card: 15 px, bold.
     Value,
-    /// A card's title: 16 px, bold.
+    /// The title of a node card: 16 px, bold.
     Title,
-    /// The name of an area: 17 px, in an italic serif.
+    /// The label of a shaded area: 17 px, italic serif.
     Aside,
-    /// What a node did: bold, on a plain box.
+    /// An event label: bold, on a plain box.
     Tag,
-    /// What a request carries: bold, on a filled box.
+    /// The label of a request: bold, on a filled box.
     Chip,
-    /// What a reply carries: bold, in a hollow pill.
+    /// The label of a reply: bold, in an outlined pill.
     Reply,
-    /// A remark that stands out: bold, on a box in its tone.
+    /// A prominent note: bold, on a coloured box.
     Badge,
-    /// What broke a claim: a large badge.
+    /// The label of a violated claim: a larger version of `Badge`.
     Alarm,
-    /// A clock's stamp: a cell for each of its numbers.
+    /// A timestamp, with one cell for each component.
     Cells,
-    /// Remarks on an instrument: 14 px.
+    /// Body text in an instrument view: 14 px.
     Body,
-    /// Names on an instrument: 20 px, bold.
+    /// Names in an instrument view: 20 px, bold.
     Large,
-    /// Values on an instrument: 24 px, bold.
+    /// Values in an instrument view: 24 px, bold.
     Larger,
-    /// A term or an item's number: 32 px, bold.
+    /// An election term or an item number: 32 px, bold.
     Huge,
-    /// An instrument's one large figure: 46 px, bold.
+    /// The headline number of an instrument view: 46 px, bold.
     Giant,
-    /// A figure that fills an instrument: 84 px, bold.
+    /// A number that fills an instrument view: 84 px, bold.
     Colossal,
-    /// Chips in a small world: 11 px, bold.
+    /// Message labels in a small World view: 11 px, bold.
     #[doc(hidden)]
     Tiny,
-    /// Names in a large world: 18 px, bold.
+    /// Node names in a large World view: 18 px, bold.
     #[doc(hidden)]
     Medium,
 }
 
-/// The advance widths of Helvetica Bold from the space to the tilde, in hundredths of the size.
+/// Advance widths of the printable ASCII characters in Helvetica Bold, in hundredths of the font size.
 const ADVANCES: [u8; 95] = [
     28, 33, 47, 56, 56, 89, 72, 24, 33, 33, 39, 58, 28, 33, 28, 28, 56, 56, 56, 56, 56, 56, 56, 56, 56, 56,
     33, 33, 58, 58, 58, 61, 98, 72, 72, 72, 72, 67, 61, 78, 72, 28, 56, 72, 61, 83, 72, 78, 67, 78, 72, 67,
@@ -62,11 +62,11 @@ const ADVANCES: [u8; 95] = [
     61, 61, 61, 61, 39, 56, 33, 61, 56, 78, 56, 56, 50, 39, 28, 39, 58,
 ];
 
-/// The most numbers of a stamp that get a cell each.
+/// Maximum length of a vector timestamp that is drawn with one cell per component.
 const MAX_CELLS: usize = 8;
 
 impl Font {
-    /// The size in pixels.
+    /// Returns the font size in pixels.
     pub const fn size(self) -> f64 {
         match self {
             Self::Stamp => 10.0,
@@ -86,13 +86,13 @@ impl Font {
         }
     }
 
-    /// The largest plain bold font within a size, or else the smallest.
+    /// Returns the largest plain bold font no larger than `size` pixels, or the smallest one if none fits.
     pub(crate) fn bold(size: f64) -> Self {
         let fonts = [Self::Larger, Self::Large, Self::Medium, Self::Title, Self::Value, Self::Bold];
         fonts.into_iter().find(|font| font.size() <= size).unwrap_or(Self::Tiny)
     }
 
-    /// The weight, as CSS counts it.
+    /// Returns the CSS font weight.
     pub const fn weight(self) -> u16 {
         match self {
             Self::Words | Self::Code | Self::Stamp | Self::Small | Self::Cells | Self::Body => 400,
@@ -101,14 +101,15 @@ impl Font {
         }
     }
 
-    /// Whether the text has a halo in the tone of the panel.
+    /// Returns whether text in this font has a halo in the background colour.
     pub const fn has_halo(self) -> bool {
         matches!(self, Self::Words | Self::Code | Self::Stamp | Self::Call)
     }
 
-    /// How wide a text will be, in pixels. It is an estimate, so that the same picture comes out natively.
+    /// Estimates the width of `text` in pixels. Text is not measured, so that native and browser layouts are
+    /// identical.
     pub fn width(self, text: &str) -> f64 {
-        // After DejaVu Sans, which is among the widest of the systems' fonts.
+        // Based on DejaVu Sans, one of the widest system fonts.
         let letter = |letter: char| match letter {
             ' ' | 'i' | 'j' | 'l' | 'I' | '.' | ',' | ':' | ';' | '\'' => 3.3,
             'f' | 'r' | 't' | '(' | ')' | '-' => 4.3,
@@ -132,7 +133,7 @@ impl Font {
         }
     }
 
-    /// The width and height of a text with its box, if it has one.
+    /// Returns the width and height of `text`, including the font's background box if it has one.
     pub fn extent(self, text: &str) -> (f64, f64) {
         let (padding, height) = match self {
             Self::Cells => return (cells(text).iter().map(|cell| cell_width(cell)).sum(), 19.0),
@@ -144,12 +145,12 @@ impl Font {
         (self.width(text) + padding, height)
     }
 
-    /// How far the base line lies below the middle of a text.
+    /// Returns the distance from a text's vertical centre down to its baseline.
     pub(crate) const fn drop(self) -> f64 {
         0.35 * self.size()
     }
 
-    /// The text, cut to a width with an ellipsis.
+    /// Truncates `text` with an ellipsis if it is wider than `width` pixels.
     pub(crate) fn cut(self, text: &str, width: f64) -> String {
         if self.width(text) <= width {
             return text.to_owned();
@@ -163,7 +164,8 @@ impl Font {
     }
 }
 
-/// The numbers of a stamp such as `[1 3 0]`; any other stamp is one cell.
+/// Splits a vector timestamp such as `[1 3 0]` into its components. Any other timestamp is returned as a
+/// single cell.
 pub(crate) fn cells(stamp: &str) -> Vec<&str> {
     let inner = stamp.strip_prefix('[').and_then(|rest| rest.strip_suffix(']'));
     let numbers: Vec<&str> = inner.into_iter().flat_map(|inner| inner.split(' ')).collect();

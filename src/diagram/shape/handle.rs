@@ -1,4 +1,4 @@
-//! What the learner can drag and tap in a picture.
+//! The interactive parts of a picture: drag handles and tap targets.
 
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::MessageRef;
@@ -6,33 +6,33 @@ use lightcone_engine::sim::MessageRef;
 use super::Rect;
 use crate::hit::Hit;
 
-/// A dial of the run.
+/// The current state of a dial, an adjustable parameter of the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DialState {
-    /// Its title.
+    /// The dial's title.
     pub title: String,
-    /// Its value.
+    /// The dial's current value.
     pub value: i64,
-    /// The value with its unit.
+    /// The value formatted with its unit.
     pub shown: String,
-    /// Its lowest and highest value.
+    /// The minimum and maximum values.
     pub range: (i64, i64),
-    /// Whether the learner may set it now. Only then it gets a handle.
+    /// Whether the learner may currently change the dial. Only then does it get a drag handle.
     pub is_movable: bool,
 }
 
-/// What a handle's value sets.
+/// The setting that a drag handle controls.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Effect {
-    /// A dial, `owner.dial`.
+    /// The dial with the given ID, in the form `owner.dial`.
     Dial(String),
-    /// How long a message is held back in all, in nanoseconds.
+    /// The total delay added to a message, in nanoseconds.
     Delay(MessageRef),
-    /// The entry of this name in an instrument's `positions`. The run stays as it is.
+    /// A display setting: the named entry in an instrument's `positions`. It does not change the run.
     View(String),
 }
 
-/// The way a handle is dragged.
+/// The axis along which a handle is dragged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Direction {
     /// Left and right.
@@ -41,38 +41,40 @@ pub enum Direction {
     Vertical,
 }
 
-/// Something that can be dragged, or moved by the arrow keys.
+/// A control that can be dragged or moved with the arrow keys.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Handle {
-    /// What it sets. No two handles of an instrument have the same effect.
+    /// The setting that the handle controls. It is unique among an instrument's handles.
     pub effect: Effect,
-    /// Its name in speech.
+    /// The handle's accessible name, for screen readers.
     pub name: String,
-    /// Where it can be grabbed.
+    /// The area in which the handle can be grabbed.
     pub area: Rect,
-    /// The way it moves.
+    /// The axis along which the handle moves.
     pub direction: Direction,
-    /// Its value.
+    /// The handle's current value.
     pub value: i64,
-    /// The value in speech.
+    /// The value as text, for screen readers.
     pub shown: String,
-    /// Values in rising order, each with its pixel along the direction; between two of them the scale is linear. The first
-    /// and the last bound the value. A drag uses the track as it was when the drag began, and only differences of pixels.
+    /// A piecewise linear scale of (value, pixel position) pairs, in ascending order of value. The first and
+    /// last values are the limits.
+    ///
+    /// A drag uses the scale as it was when the drag began, and only relative pixel distances.
     pub track: Vec<(i64, f64)>,
-    /// A dragged value is a multiple of this.
+    /// The granularity of dragging: values are rounded to a multiple of this.
     pub step: i64,
-    /// How far an arrow key moves it.
+    /// The change in value for one press of an arrow key.
     pub key_step: i64,
 }
 
 impl Handle {
-    /// The lowest and the highest value.
+    /// Returns the handle's minimum and maximum values.
     pub fn range(&self) -> (i64, i64) {
         let end = |end: Option<&(i64, f64)>| end.map_or(self.value, |(value, _)| *value);
         (end(self.track.first()), end(self.track.last()))
     }
 
-    /// The value after a drag by so many pixels to the right, or down.
+    /// Returns the value after dragging the handle `by` pixels to the right or down.
     pub fn dragged(&self, by: f64) -> i64 {
         let points: Vec<(f64, f64)> =
             self.track.iter().map(|&(value, pixel)| (value as f64, pixel)).collect();
@@ -85,13 +87,14 @@ impl Handle {
         self.bounded(((interpolate(&inverse, pixel) / step).round() * step) as i64)
     }
 
-    /// The value after so many presses of the arrow key that points right, or down; negative for the opposite key.
+    /// Returns the value after `presses` presses of the right or down arrow key. A negative count means the
+    /// opposite key.
     pub fn stepped(&self, presses: i64) -> i64 {
         let presses = if self.is_reversed() { -presses } else { presses };
         self.bounded(self.value.saturating_add(presses.saturating_mul(self.key_step)))
     }
 
-    /// Whether the value falls to the right, or downwards.
+    /// Returns whether the value decreases to the right or downwards.
     fn is_reversed(&self) -> bool {
         self.track.first().zip(self.track.last()).is_some_and(|(first, last)| last.1 < first.1)
     }
@@ -102,7 +105,8 @@ impl Handle {
     }
 }
 
-/// The piecewise linear function through points in rising order, constant beyond its ends.
+/// Interpolates linearly between `points`, which are sorted by x. The result is constant beyond the first and
+/// last points.
 fn interpolate(points: &[(f64, f64)], x: f64) -> f64 {
     let next = points.partition_point(|point| point.0 < x);
     match (next.checked_sub(1).map(|before| points[before]), points.get(next)) {
@@ -112,29 +116,30 @@ fn interpolate(points: &[(f64, f64)], x: f64) -> f64 {
     }
 }
 
-/// What a tap on a target does.
+/// The effect of tapping a target.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// The same as a tap on the node's card.
+    /// Acts like a tap on the node's card.
     Node(NodeId),
-    /// Loses the message, or brings it back.
+    /// Drops the message, or restores it if it was dropped.
     Lose(MessageRef),
-    /// Sets an instrument's `pointed`, as the pointer and the focus do. Time stands still meanwhile.
+    /// Highlights an element by setting the instrument's `pointed`, as hovering and focusing do. Playback
+    /// pauses meanwhile.
     Point(Hit),
-    /// Gives an effect this value.
+    /// Changes a setting to the given value.
     Set(Effect, i64),
-    /// Opens the debugger at this event, which may lie ahead of the present.
+    /// Opens the debugger at the given event, which may be later than the current time.
     Debug(EventId),
 }
 
-/// Something that can be tapped.
+/// An area of a picture that responds to a tap.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Target {
-    /// What a tap does. No two targets of an instrument have the same action.
+    /// The effect of a tap. It is unique among an instrument's targets.
     pub action: Action,
-    /// Its name in speech.
+    /// The target's accessible name, for screen readers.
     pub name: String,
-    /// Where it is.
+    /// The tappable area.
     pub area: Rect,
 }
 

@@ -2,52 +2,54 @@
 
 use super::{Anchor, Font, Point, Shape};
 
-/// An upright rectangle, in pixels.
+/// An axis-aligned rectangle, in pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Rect {
-    /// Its left edge.
+    /// The x coordinate of the left edge.
     pub x: f64,
-    /// Its top edge.
+    /// The y coordinate of the top edge.
     pub y: f64,
-    /// Its width.
+    /// The width in pixels.
     pub width: f64,
-    /// Its height.
+    /// The height in pixels.
     pub height: f64,
 }
 
 impl Rect {
-    /// A rectangle by its upper left corner. A negative size counts as none.
+    /// Creates a rectangle from its top-left corner and size. A negative width or height becomes zero.
     pub fn new(x: f64, y: f64, width: f64, height: f64) -> Self {
         Self { x, y, width: width.max(0.0), height: height.max(0.0) }
     }
 
-    /// A rectangle by its middle.
+    /// Creates a rectangle from its centre and size.
     pub fn around(middle: Point, (width, height): (f64, f64)) -> Self {
         Self::new(middle.x - width / 2.0, middle.y - height / 2.0, width, height)
     }
 
-    /// The least one that holds two points.
+    /// Returns the smallest rectangle that contains both points.
     pub(crate) fn between(a: Point, b: Point) -> Self {
         Self::new(a.x.min(b.x), a.y.min(b.y), (a.x - b.x).abs(), (a.y - b.y).abs())
     }
 
-    /// The least one that holds all these points.
+    /// Returns the bounding box of `points`, or `None` if there are none.
     pub(crate) fn bounding(points: &[Point]) -> Option<Self> {
         points.iter().map(|&at| Self::between(at, at)).reduce(Self::joined)
     }
 
-    /// The least one that holds both.
+    /// Returns the smallest rectangle that contains both `self` and `other`.
     pub(crate) fn joined(self, other: Self) -> Self {
         let far = Point::new(self.right().max(other.right()), self.bottom().max(other.bottom()));
         Self::between(Point::new(self.x.min(other.x), self.y.min(other.y)), far)
     }
 
-    /// The same with so many pixels more to the left and right, and above and below.
+    /// Returns this rectangle expanded by `x` pixels on the left and right, and `y` pixels at the top and
+    /// bottom.
     pub(crate) fn grown(self, x: f64, y: f64) -> Self {
         Self::new(self.x - x, self.y - y, self.width + 2.0 * x, self.height + 2.0 * y)
     }
 
-    /// The shares of a straight line between which it lies inside.
+    /// Returns where a line segment enters and leaves this rectangle, as fractions of its length, or `None`
+    /// if it misses.
     pub(crate) fn crossing(self, from: Point, to: Point) -> Option<(f64, f64)> {
         if !self.overlaps(Self::between(from, to)) {
             return None;
@@ -62,45 +64,45 @@ impl Rect {
         (enters < leaves).then_some((enters, leaves))
     }
 
-    /// Its right edge.
+    /// Returns the x coordinate of the right edge.
     pub fn right(self) -> f64 {
         self.x + self.width
     }
 
-    /// Its bottom edge.
+    /// Returns the y coordinate of the bottom edge.
     pub fn bottom(self) -> f64 {
         self.y + self.height
     }
 
-    /// Its middle.
+    /// Returns the rectangle's centre.
     pub fn middle(self) -> Point {
         Point::new(self.x + self.width / 2.0, self.y + self.height / 2.0)
     }
 
-    /// Its point that is nearest to another.
+    /// Returns the point in this rectangle that is closest to `to`.
     pub(crate) fn nearest(self, to: Point) -> Point {
         Point::new(to.x.clamp(self.x, self.right()), to.y.clamp(self.y, self.bottom()))
     }
 
-    /// Whether the two share an area.
+    /// Returns whether the two rectangles overlap. Touching edges do not count.
     pub fn overlaps(self, other: Self) -> bool {
         self.x < other.right() && other.x < self.right() && self.y < other.bottom() && other.y < self.bottom()
     }
 
-    /// The area that the two share, in square pixels.
+    /// Returns the area of the intersection with `other`, in square pixels.
     pub(crate) fn shared(self, other: Self) -> f64 {
         let width = self.right().min(other.right()) - self.x.max(other.x);
         let height = self.bottom().min(other.bottom()) - self.y.max(other.y);
         width.max(0.0) * height.max(0.0)
     }
 
-    /// The box of a label on its base line.
+    /// Returns the bounding box of a label whose baseline is anchored at `at`.
     pub(crate) fn of_label(text: &str, font: Font, at: Point, anchor: Anchor) -> Self {
         let (width, height) = font.extent(text);
         Self::new(anchor.start(at.x, width), at.y - font.drop() - height / 2.0, width, height)
     }
 
-    /// The box of a shape that is a text.
+    /// Returns the bounding box of a text shape, or `None` for an empty text or any other shape.
     pub(crate) fn of_text(shape: &Shape) -> Option<Self> {
         let Shape::Text { at, text, anchor, font } = shape else { return None };
         let (width, size) = (font.width(text), font.size());

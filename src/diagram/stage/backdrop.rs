@@ -1,4 +1,4 @@
-//! Stars and the Earth, faint, behind nodes that are satellites and stations.
+//! A faint backdrop of stars and the Earth, for scenes with satellites and ground stations.
 
 use std::f64::consts::TAU;
 
@@ -9,14 +9,14 @@ use crate::draw::turn_layer;
 use crate::shape::{Drawing, Figure, Point, Shape, Style};
 use crate::theme::{Colour, Tone};
 
-/// Whether a node with this icon is in orbit.
+/// Returns whether a node with this icon is in orbit.
 pub(crate) fn is_in_orbit(icon: Icon) -> bool {
     matches!(icon, Icon::Satellite | Icon::Astronaut | Icon::ManInOrbit)
 }
 
-/// Stars all over a picture of this size.
+/// Draws stars scattered over a picture of the given size.
 pub(crate) fn stars((width, height): (f64, f64)) -> Figure {
-    // Steps by irrational shares scatter points evenly and without a pattern to see.
+    // Irrational step sizes scatter the points evenly, with no visible pattern.
     let star = |nth: u32| {
         let n = f64::from(nth);
         let at = Point::new((n * n * 0.618_034).fract() * width, (n * 0.754_878).fract() * height);
@@ -26,7 +26,8 @@ pub(crate) fn stars((width, height): (f64, f64)) -> Figure {
     Figure { shapes: (1..=80).map(star).collect(), ..Figure::new("stars", "", Tone::Dim) }
 }
 
-/// A piece of land around a point, with these half axes. Each seed gives another coast.
+/// Draws a landmass centred on `middle`, with the semi-axes `rx` and `ry`. Each seed gives a different
+/// coastline.
 pub(crate) fn land(middle: Point, (rx, ry): (f64, f64), seed: f64) -> (Shape, Style) {
     let point = |nth: u32| {
         let angle = TAU * f64::from(nth) / 56.0;
@@ -40,12 +41,13 @@ pub(crate) fn land(middle: Point, (rx, ry): (f64, f64), seed: f64) -> (Shape, St
     )
 }
 
-/// The backdrop of the lanes. The Earth lies below the last lane in orbit, if no lane on the ground comes before that one.
+/// Draws the backdrop of a space-time diagram. The Earth goes below the last orbiting node's lane, provided
+/// that no ground node's lane is above it.
 pub(super) fn behind_lanes(stage: &Stage) -> Option<Drawing> {
     let (frame, lanes) = (&stage.picture.frame, &stage.picture.lanes);
     let icon = |node| stage.cards.iter().find(|card| card.view.node == node).map(|card| card.view.icon);
     let icons: Vec<Icon> = lanes.iter().map(|lane| icon(lane.node)).collect::<Option<_>>()?;
-    // The sea would look like a cone.
+    // The sea would look like a causal cone.
     if !icons.iter().any(|&icon| is_in_orbit(icon)) || !stage.picture.wedges.is_empty() {
         return None;
     }
@@ -68,7 +70,7 @@ pub(super) fn behind_lanes(stage: &Stage) -> Option<Drawing> {
     })
 }
 
-/// The Earth from its curved horizon down to the edge of the picture.
+/// Draws the Earth from a curved horizon down to the bottom of the picture.
 pub(crate) fn limb(horizon: f64, (width, height): (f64, f64)) -> Figure {
     let on_curve = |nth: u32| {
         let along = f64::from(nth) / 16.0 - 1.0;

@@ -1,4 +1,5 @@
-//! A node's card: what it shows, and the form and size that its room allows.
+//! Node cards, the panels that show a node's state: their contents, and the layout that fits the available
+//! space.
 
 mod paint;
 mod round;
@@ -14,69 +15,72 @@ pub(crate) use self::round::Side;
 use super::{faces, log, widgets};
 use crate::shape::Point;
 
-/// How many rows a card shows unless a lesson picks them.
+/// Number of rows that a card shows by default, unless a lesson selects them.
 const USUAL_ROWS: usize = 3;
-/// How many of its rows a traitor's card shows for each face.
+/// Number of rows that a Byzantine node's card shows for each of its two program instances.
 const TRAITOR_ROWS: usize = 2;
-/// With more notes in a trace than this, cards do not look for their node's state among them.
+/// Maximum number of notes in a trace that is searched for the nodes' current states. Larger traces are not
+/// searched.
 const MAX_NOTES: u32 = 5_000;
-/// The width of a full card, in pixels.
+/// Width of a full-size card, in pixels.
 const WIDTH: f64 = 240.0;
-/// The height of a full card's head, and of its rows at most and at least.
+/// Height of a full-size card's header, in pixels. Rows are between `MIN_ROW` and `ROW` high.
 pub(super) const HEAD: f64 = 34.0;
 const ROW: f64 = 26.0;
 pub(super) const MIN_ROW: f64 = 21.5;
-/// An upright card narrower than this has its labels above its widgets.
+/// Minimum card width at which a row's label goes beside its widget rather than above it, in pixels.
 const MIN_SIDE_BY_SIDE: f64 = 140.0;
 
-/// A row as it is shown.
+/// One row of a node card, prepared for display.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct RowView {
-    /// Its label.
+    /// The row's label.
     pub label: String,
-    /// What it shows.
+    /// The widget that shows the row's value.
     pub widget: Widget,
-    /// How brightly it is lit because it has just changed, from 0 to 1.
+    /// The strength of the highlight that marks a recent change, from 0 to 1.
     pub glow: f64,
-    /// On a traitor's card, whose row it is.
+    /// On a Byzantine node's card, the program instance that this row belongs to.
     pub(crate) face: Option<Face>,
 }
 
-/// What a node's card shows.
+/// The contents of a node's state card.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct CardView {
-    /// The node.
+    /// The node that the card describes.
     pub node: NodeId,
-    /// Its shown name.
+    /// The node's display name.
     pub name: String,
-    /// Its icon.
+    /// The node's icon.
     pub icon: Icon,
-    /// What it is: `ground station`; empty in a log.
+    /// The node's role, such as `ground station`. Empty for an imported log.
     pub job: &'static str,
-    /// What it does or holds at present, which takes the job's place: `leads term 2`, `paused`.
+    /// The node's current state, such as `leads term 2` or `paused`. If present, it is shown instead of
+    /// `job`.
     pub state: Option<String>,
-    /// Whether it runs.
+    /// Whether the node is up, paused or down.
     pub status: NodeStatus,
-    /// The rows, from the top.
+    /// The card's rows, from top to bottom.
     pub rows: Vec<RowView>,
-    /// Whether a claim was broken at this node.
+    /// Whether a claim was violated at this node.
     pub is_broken: bool,
-    /// Whether it has two faces, each with its own rows.
+    /// Whether the node is Byzantine. It then runs two program instances, each with its own rows.
     #[doc(hidden)]
     pub is_traitor: bool,
-    /// Whether it believes that it leads a replicated log.
+    /// Whether the node believes that it is the leader of a replicated log.
     is_crowned: bool,
-    /// A person's face on a round card: sad below zero, glad above.
+    /// The facial expression of a person's icon on a round card: negative is sad, positive is happy.
     pub(crate) mood: i8,
-    /// The name of an icon that replaces its own, or nothing.
+    /// The name of an icon that replaces the node's own. Empty for no replacement.
     pub(crate) emblem: &'static str,
     logs: log::Extent,
 }
 
 impl CardView {
-    /// A node's card with the rows of these labels, or with its first ones.
+    /// Creates a card that shows the rows whose labels are in `picked`, or the first few rows if `picked` is
+    /// empty.
     pub(crate) fn of(card: NodeCard, picked: &[String]) -> Self {
         let rows: Vec<_> = match picked {
             [] => card.rows.iter().take(USUAL_ROWS).collect(),
@@ -136,13 +140,13 @@ impl CardView {
         }
     }
 
-    /// Gives it the icon of this name, which replaces its job too.
+    /// Replaces the card's icon with the one called `name`, and clears its role text.
     #[doc(hidden)]
     pub fn set_emblem(&mut self, name: &'static str) {
         (self.icon, self.emblem, self.job) = (super::emblems::icon(name).unwrap_or(self.icon), name, "");
     }
 
-    /// The first row that is a log: its place and its entries.
+    /// Returns the index and entries of the first row that shows a replicated log.
     pub(crate) fn log(&self) -> Option<(usize, &[LogEntry])> {
         self.rows.iter().enumerate().find_map(|(place, row)| match &row.widget {
             Widget::Log(entries) => Some((place, entries.as_slice())),
@@ -150,7 +154,7 @@ impl CardView {
         })
     }
 
-    /// Hides all that another node cannot know.
+    /// Hides everything on the card that other nodes cannot know.
     pub fn hide(&mut self) {
         (self.state, self.status, self.is_broken) = (None, NodeStatus::Up, false);
         (self.is_crowned, self.is_traitor) = (false, false);
@@ -160,7 +164,7 @@ impl CardView {
         }
     }
 
-    /// The card in words: `Vega, satellite. burns: 2. speed: +20 m/s.`
+    /// Describes the card as text, such as `Vega, satellite. burns: 2. speed: +20 m/s.`
     pub fn says(&self) -> String {
         let head = [self.name.as_str(), self.job, self.state.as_deref().unwrap_or("")];
         let head = head.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ");
@@ -173,7 +177,7 @@ impl CardView {
     }
 }
 
-/// Gives each running node the last stretch that it has begun and not ended.
+/// Sets the state on each running node's card to the latest state that the node has entered and not yet left.
 pub(super) fn add_states(cards: &mut [CardView], trace: &Trace) {
     if trace.noted().0 > MAX_NOTES {
         return;
@@ -186,29 +190,29 @@ pub(super) fn add_states(cards: &mut [CardView], trace: &Trace) {
     }
 }
 
-/// Gives all logs the same cells.
+/// Gives the replicated logs on all cards the same cell layout, so that their entries line up.
 pub(super) fn align_logs(cards: &mut [CardView]) {
     let logs =
         cards.iter().filter_map(CardView::log).fold(log::Extent::default(), |all, (_, log)| all.with(log));
     cards.iter_mut().for_each(|card| card.logs = logs);
 }
 
-/// How a card is arranged.
+/// The layout of a node card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Form {
-    /// The icon to the left of name and rows.
+    /// The icon is to the left of the name and rows.
     Full,
-    /// One line: icon, name, and the first row's widget.
+    /// A single line with the icon, the name and the first row's widget.
     Line,
-    /// Icon and name above the rows, for cards that stand side by side.
+    /// The icon and name are above the rows, for cards placed side by side.
     Upright,
-    /// The icon alone.
+    /// Only the icon is shown.
     Icon,
-    /// A disc of this radius, with the rows on one side of it.
+    /// A disc of the given radius, with the rows on the given side.
     Round(u8, Side),
 }
 
-/// The form and size of a card, and how many of its rows it has room for.
+/// A card's layout and size, and the number of rows that fit on it.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Size {
     pub form: Form,
@@ -218,14 +222,15 @@ pub(crate) struct Size {
 }
 
 impl Size {
-    /// The same for a card with so many rows, which is no higher than they need.
+    /// Reduces a full-size card's height to what `rows` rows need. Other layouts are unchanged.
     pub(crate) fn with_rows(self, rows: usize) -> Self {
         let needed = (HEAD + ROW * rows as f64).max(52.0);
         if self.form == Form::Full { Self { height: self.height.min(needed), ..self } } else { self }
     }
 }
 
-/// The size of a card with so many rows in a room of this width and height. Rows get lower before they are left out.
+/// Chooses the layout and size of a card with `rows` rows for the available width and height. Rows shrink
+/// before any is dropped.
 pub(crate) fn size(rows: usize, is_upright: bool, (width, height): (f64, f64)) -> Size {
     let fitting = |head: f64, row: f64| rows.min(((height - head) / row).max(0.0) as usize);
     if is_upright {
@@ -258,19 +263,19 @@ pub(crate) fn size(rows: usize, is_upright: bool, (width, height): (f64, f64)) -
     }
 }
 
-/// A card at its place.
+/// A node card with its position and size.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct PlacedCard {
-    /// What it shows.
+    /// The card's contents.
     pub view: CardView,
-    /// Its upper left corner on the screen.
+    /// The card's top-left corner, in screen coordinates.
     pub at: Point,
     pub(crate) size: Size,
 }
 
 impl PlacedCard {
-    /// Where rows must be left out, a log stays.
+    /// Places a card at `at`. If not all rows fit, they are reordered so that a replicated log stays visible.
     pub(crate) fn new(mut view: CardView, at: Point, mut size: Size) -> Self {
         if let Some((place, _)) = view.log() {
             let is_narrow = size.form == Form::Upright && size.width < MIN_SIDE_BY_SIDE;
@@ -279,7 +284,7 @@ impl PlacedCard {
             if let (0, 1.., Some(RowView { widget: Widget::Value(first), .. })) =
                 (last, place, view.rows.first())
             {
-                // The row that gives way takes the job's place.
+                // Show the displaced row's value instead of the node's role.
                 view.state = view.state.take().or_else(|| Some(first.text.clone()));
             }
             if place > last || is_narrow {
@@ -290,12 +295,12 @@ impl PlacedCard {
         Self { view, at, size }
     }
 
-    /// Its width and height in pixels.
+    /// Returns the card's width and height in pixels.
     pub fn extent(&self) -> (f64, f64) {
         (self.size.width, self.size.height)
     }
 
-    /// The rows that it has room for.
+    /// Returns the rows that fit on the card.
     pub fn rows(&self) -> &[RowView] {
         &self.view.rows[..self.size.rows.min(self.view.rows.len())]
     }

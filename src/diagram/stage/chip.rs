@@ -1,4 +1,4 @@
-//! Labels with a box: the chips of messages, tags, badges and stamps.
+//! Draws boxed labels: message chips, event tags, badges and timestamps.
 
 use lightcone_engine::base::MessageId;
 use lightcone_engine::sim::{Engine, Item, Trace};
@@ -6,11 +6,11 @@ use lightcone_engine::sim::{Engine, Item, Trace};
 use crate::shape::{Anchor, Figure, Font, Point, Shape, Style, cell_width, cells};
 use crate::theme::{Colour, Tone};
 
-/// The words that mark a message as a refusal, wherever they stand in its label.
+/// Words that identify a message as a rejection if they appear anywhere in its label.
 const REFUSALS: [&str; 9] =
     ["refuse", "refused", "reject", "rejected", "deny", "denied", "nack", "conflict", "no"];
 
-/// A text around a point of the screen, with the box of its font if it has one.
+/// Draws `text` centred on the screen position `middle`, with the font's background box if it has one.
 pub(crate) fn figure(text: &str, font: Font, tone: Tone, middle: Point) -> Figure {
     let (width, height) = font.extent(text);
     let (class, fill, ink) = match font {
@@ -29,7 +29,7 @@ pub(crate) fn figure(text: &str, font: Font, tone: Tone, middle: Point) -> Figur
     Figure { shapes, ..Figure::new(class, if font == Font::Reply { "reply" } else { "" }, tone) }
 }
 
-/// A stamp as cells, of which the node's own is filled.
+/// Draws a timestamp as a row of cells. The cell at index `own`, the node's own component, is filled.
 pub(crate) fn stamp(text: &str, tone: Tone, middle: Point, own: Option<usize>) -> Figure {
     let (width, height) = Font::Cells.extent(text);
     let (cells, mut left) = (cells(text), middle.x - width / 2.0);
@@ -48,29 +48,29 @@ pub(crate) fn stamp(text: &str, tone: Tone, middle: Point, own: Option<usize>) -
     figure
 }
 
-/// The style of a filled box.
+/// Returns the style of a filled box.
 pub(crate) const fn filled(tone: Tone) -> Style {
     Style::fill(tone.filling()).edged(tone, 1.5)
 }
 
-/// The style of a hollow box.
+/// Returns the style of an outlined box.
 pub(crate) const fn hollow(tone: Tone) -> Style {
     Style::fill(Tone::Panel).edged(tone, 1.5)
 }
 
-/// A rectangle around a point.
+/// Returns a rectangle centred on `middle`, with the corner radius `round`.
 pub(crate) fn centred(middle: Point, width: f64, height: f64, round: f64) -> Shape {
     Shape::Rect { at: Point::new(middle.x - width / 2.0, middle.y - height / 2.0), width, height, round }
 }
 
-/// A text whose middle is at the height of a point.
+/// Returns a text shape that is vertically centred on `at`.
 pub(crate) fn written(text: &str, font: Font, tone: Tone, at: Point, anchor: Anchor) -> (Shape, Style) {
     let at = Point::new(at.x, at.y + font.drop());
     (Shape::Text { at, text: text.to_owned(), anchor, font }, Style::fill(tone))
 }
 
-/// The tone of a message: by what it carries, by its label's number, or else by the node that asked. An attack is red, and
-/// a refusal grey.
+/// Returns a message's colour. Attacks are red and rejections are grey. Otherwise it depends on the message's
+/// content, or else the number in its label, or else the requesting node.
 pub(crate) fn tone(trace: &Trace, message: MessageId, item: Option<&Item>, is_attack: bool) -> Tone {
     if !is_attack && is_refusal(trace, message) {
         return Tone::Dim;
@@ -84,7 +84,7 @@ pub(crate) fn tone(trace: &Trace, message: MessageId, item: Option<&Item>, is_at
 }
 
 impl Tone {
-    /// The tone of a message's chip.
+    /// Returns the colour of a message's label.
     #[doc(hidden)]
     pub fn of_message(engine: &Engine, message: MessageId) -> Self {
         let item = engine.chip(message, engine.trace().payload(message));
@@ -92,7 +92,8 @@ impl Tone {
     }
 }
 
-/// Whether a message turns a request down. What a log says is not interpreted.
+/// Returns whether a message's label indicates a rejected request. Always `false` for an imported log, whose
+/// text is not interpreted.
 pub(crate) fn is_refusal(trace: &Trace, message: MessageId) -> bool {
     let word = trace.sent(message).filter(|_| !trace.is_of_log()).map_or("", |sent| trace.label_word(sent));
     word.split([' ', '-', ':']).any(|part| REFUSALS.iter().any(|it| it.eq_ignore_ascii_case(part)))

@@ -1,4 +1,4 @@
-//! Icons by the names that lessons give them, with those that no scene has.
+//! The icons that lessons can select by name, including some that no scene uses.
 
 pub(crate) mod outcomes;
 
@@ -8,7 +8,7 @@ use super::icons::{self, Outline, arc, disc, rect, rounded};
 use crate::shape::{Figure, Point};
 use crate::theme::Colour;
 
-/// The names of the icons that scenes have too.
+/// The names of the icons that scenes also use.
 const OF_SCENES: [(&str, Icon); 8] = [
     ("server", Icon::Server),
     ("woman", Icon::Woman),
@@ -20,7 +20,7 @@ const OF_SCENES: [(&str, Icon); 8] = [
     ("station", Icon::Station),
 ];
 
-/// All names.
+/// Returns all icon names that a lesson can use.
 pub(crate) fn names() -> impl Iterator<Item = &'static str> {
     OF_SCENES
         .into_iter()
@@ -28,7 +28,7 @@ pub(crate) fn names() -> impl Iterator<Item = &'static str> {
         .chain(["store", "cache", "lock", "tent", "cart", "oven", "door", "van", "photo"])
 }
 
-/// As [`super::emblem`], with the icon of this name.
+/// Draws the icon called `name` above a widget, like [`super::emblem`].
 #[doc(hidden)]
 pub fn named_emblem(name: &str, widget: &Widget, (width, height): (f64, f64)) -> crate::Drawing {
     let mut drawing = super::emblem(Icon::Server, widget, (width, height));
@@ -37,12 +37,12 @@ pub fn named_emblem(name: &str, widget: &Widget, (width, height): (f64, f64)) ->
     drawing
 }
 
-/// A scene's icon of this name.
+/// Returns the scene icon called `name`, if there is one.
 pub(crate) fn icon(name: &str) -> Option<Icon> {
     OF_SCENES.into_iter().find(|(own, _)| *own == name).map(|(_, icon)| icon)
 }
 
-/// The form of an icon that shows a harm, if it has one.
+/// Returns the name of the variant of an icon that depicts a failure, if it has one.
 fn harmed(name: &str) -> Option<&'static str> {
     match name {
         "oven" => Some("smoking-oven"),
@@ -52,7 +52,8 @@ fn harmed(name: &str) -> Option<&'static str> {
     }
 }
 
-/// The form of an icon on a card with these values.
+/// Returns the variant of the icon `name` that matches a card's values and failure state, such as an open
+/// door.
 pub(crate) fn form<'w>(
     name: &'static str,
     is_harmed: bool,
@@ -66,7 +67,7 @@ pub(crate) fn form<'w>(
     harmed(name).filter(|_| is_harmed || is_open).unwrap_or(name)
 }
 
-/// The icon of this name, or else the `usual` one, in a square of so many pixels.
+/// Draws the icon called `name` in a square of `side` pixels. Falls back to `usual` if the name is unknown.
 pub(crate) fn figure(name: &str, usual: Icon, at: Point, side: f64) -> Figure {
     let oval = |y: f64, from: f64, to: f64| arc((0.0, y), (18.0, 7.0), from, to);
     let band = |y: f64| (Colour::Blue, [oval(y, 0.0, 1.0), oval(y + 10.0, 1.0, 0.0)].concat());
@@ -141,7 +142,7 @@ fn oven(window: Colour) -> Parts {
     parts
 }
 
-/// Ann in a frame.
+/// Returns the parts of a framed portrait of the character Ann.
 fn portrait(frame: Colour, ground: Colour) -> Parts {
     let back = vec![(frame, rect(-22.0, -25.0, 44.0, 50.0)), (ground, rect(-19.0, -22.0, 38.0, 44.0))];
     [back, shrunk(icons::parts(Icon::Woman), 0.8, 6.0)].concat()
@@ -159,7 +160,7 @@ fn van() -> Parts {
     ]
 }
 
-/// One who pulls at the van from a side, -1 or 1.
+/// Returns the parts of a driver who pulls the van from the left (`side` is -1) or the right (1).
 fn driver(side: f64, coat: Colour) -> Parts {
     let body =
         [(25.5, -2.0), (19.0, -2.0), (12.0, 6.0), (13.5, 8.5), (19.0, 4.0), (17.0, 21.0), (23.0, 21.0)];

@@ -1,4 +1,4 @@
-//! A placed card as shapes.
+//! Converts a positioned node card to shapes.
 
 use lightcone_engine::sim::{NodeStatus, Widget};
 
@@ -9,16 +9,16 @@ use crate::stage::chip::{centred, written};
 use crate::stage::{emblems, faces, icons, log, widgets};
 use crate::theme::{Colour, Tone};
 
-/// The height of the mask before such a row, in pixels.
+/// Height of the mask icon that precedes each row of a Byzantine node's card, in pixels.
 const MASK: f64 = 16.0;
-/// The width of a full card's column for the icon.
+/// Width of the icon column on a full-size card, in pixels.
 const ICON: f64 = 58.0;
-/// The width that a widget keeps even if no room is left for its label.
+/// Minimum width of a widget in pixels, even if that leaves no space for its label.
 const MIN_WIDGET: f64 = 44.0;
 
 pub(super) type Shapes = Vec<(Shape, Style)>;
 
-/// A card as a figure. Each needs a layer of its own, since the order of its shapes matters.
+/// Draws a node card. Each card needs its own layer, because the order of its shapes matters.
 pub(crate) fn figure(card: &PlacedCard) -> Figure {
     let (view, Size { form, width, height, .. }) = (&card.view, card.size);
     let is_red = view.is_broken || view.status == NodeStatus::Down;
@@ -46,7 +46,7 @@ pub(crate) fn figure(card: &PlacedCard) -> Figure {
     figure.named(view.says(), Some(Hit::Node(view.node)))
 }
 
-/// The icon in a square of this side; it is faint while the node does not run.
+/// Draws a card's icon in a square of length `side`. The icon is faded while the node is paused or down.
 pub(super) fn icon(card: &PlacedCard, (x, y): (f64, f64), side: f64, shapes: &mut Shapes) {
     let opacity = if card.view.status == NodeStatus::Up { 1.0 } else { 0.35 };
     let rows = card.view.rows.iter().map(|row| &row.widget);
@@ -56,13 +56,13 @@ pub(super) fn icon(card: &PlacedCard, (x, y): (f64, f64), side: f64, shapes: &mu
         false => emblems::figure(emblem, card.view.icon, card.point(x, y), side).shapes,
     };
     shapes.extend(own.into_iter().map(|(shape, style)| (shape, style.faint(opacity))));
-    // A disc has its state at the top.
+    // A round card shows its state at the top, so the crown moves aside.
     let (left, up) = if matches!(card.size.form, Form::Round(..)) { (0.38, 0.24) } else { (0.2, 0.5) };
     let crown = card.point(x - left * side, (y - up * side).max(4.0));
     shapes.extend(card.view.is_crowned.then(|| icons::crown(crown, (side / 40.0).max(0.75))));
 }
 
-/// The state, or else the job, cut to a width.
+/// Draws the node's state, or else its role, within the width `room`.
 fn state(view: &CardView, at: Point, anchor: Anchor, room: f64) -> (Shape, Style) {
     let (text, font, tone) = match &view.state {
         Some(state) if view.status == NodeStatus::Down => (state.as_str(), Font::Bold, Tone::Lost),
@@ -76,7 +76,7 @@ fn state(view: &CardView, at: Point, anchor: Anchor, room: f64) -> (Shape, Style
     written(&cut_or_omitted(font, text, room), font, tone, at, anchor)
 }
 
-/// A text cut to a width, or nothing where only the ellipsis would be left.
+/// Truncates `text` to `width` pixels. Returns an empty string if only the ellipsis would remain.
 fn cut_or_omitted(font: Font, text: &str, width: f64) -> String {
     Some(font.cut(text, width)).filter(|cut| cut == text || cut != "…").unwrap_or_default()
 }
@@ -99,7 +99,7 @@ fn full(card: &PlacedCard, shapes: &mut Shapes) {
 fn line(card: &PlacedCard, shapes: &mut Shapes) {
     let (view, Size { width, height, .. }) = (&card.view, card.size);
     let name = Font::Bold.cut(&view.name, width - 40.0);
-    // That a node does not run matters more than its icon.
+    // Showing that a node is not running matters more than its icon.
     let state_width =
         view.state.as_deref().filter(|_| view.status != NodeStatus::Up).map(|it| Font::Bold.width(it));
     let has_icon = state_width.is_none_or(|needed| 50.0 + Font::Bold.width(&name) + needed <= width);
@@ -110,7 +110,7 @@ fn line(card: &PlacedCard, shapes: &mut Shapes) {
     shapes.push(written(&name, Font::Bold, Tone::Ink, card.point(start, height / 2.0), Anchor::Start));
     let left = start + Font::Bold.width(&name) + gap;
     let (middle, row) = (height / 2.0, card.rows().first());
-    // Beside `down` stands what the disk holds, if there is room.
+    // Show the contents of the disk beside `down`, if there is space.
     let after = left + state_width.map_or(0.0, |needed| needed + gap);
     match row.filter(|_| state_width.is_none() || after + MIN_WIDGET + 8.0 <= width) {
         Some(row) => {
@@ -152,7 +152,7 @@ fn upright(card: &PlacedCard, shapes: &mut Shapes) {
     if let [above @ .., RowView { widget: Widget::Log(entries), .. }] = card.rows() {
         let top = if above.is_empty() { 48.0 } else { 68.0 };
         for mut row in above.iter().cloned() {
-            // Of `2 · follower` only the number has room.
+            // In `2 · follower`, there is only space for the number.
             if let Widget::Value(item) = &mut row.widget {
                 item.text.truncate(item.text.find(" · ").unwrap_or(item.text.len()));
             }
@@ -186,8 +186,8 @@ fn upright(card: &PlacedCard, shapes: &mut Shapes) {
     }
 }
 
-/// A row from a point to the right: its label, and its widget at the far end. A long label gives way to the widget, and
-/// a log takes the whole row.
+/// Draws a card row with its label on the left and its widget on the right. A long label is truncated to fit
+/// the widget, and a replicated log takes the whole row.
 pub(super) fn side_by_side(
     view: &CardView,
     row: &RowView,
@@ -211,7 +211,8 @@ pub(super) fn side_by_side(
     shapes.extend(drawn.at(at));
 }
 
-/// The mask of a traitor's row, from a point to the right. Gives the width that it takes.
+/// Draws the mask icon at the start of a Byzantine node's row. Returns the width used, which is 0 for other
+/// rows.
 fn mask(row: &RowView, left: Point, shapes: &mut Shapes) -> f64 {
     let Some(face) = row.face else { return 0.0 };
     shapes.extend(faces::mask(face, Point::new(left.x + 0.45 * MASK, left.y), MASK).shapes);

@@ -1,4 +1,5 @@
-//! A card of the large world: a disc with icon and name, and a plate of rows on one side of it.
+//! Round cards for the large World layout: a disc with the icon and name, and a panel of rows (the plate) on
+//! one side.
 
 use lightcone_engine::sim::{Icon, NodeStatus};
 
@@ -9,11 +10,11 @@ use crate::stage::chip::{centred, hollow, written};
 use crate::stage::icons;
 use crate::theme::{Colour, Tone};
 
-/// The height of a row, and the room between disc and plate, in pixels.
+/// Height of a row, in pixels. `GAP` is the distance between the disc and its panel of rows.
 const ROW: f64 = 23.0;
 const GAP: f64 = 3.0;
 
-/// Where a disc has its plate.
+/// The side of a node's disc on which its panel of rows is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Side {
     Below,
@@ -33,7 +34,7 @@ impl Side {
     }
 }
 
-/// Whether a plate's only row has its label above it, so that its widget gets the whole width.
+/// Returns whether a panel's only row has its label above it, which gives the widget the full width.
 fn is_stacked(rows: usize, width: f64) -> bool {
     rows == 1 && width < MIN_SIDE_BY_SIDE
 }
@@ -43,7 +44,7 @@ fn plate_height(rows: usize, width: f64) -> f64 {
 }
 
 impl Size {
-    /// A disc, and a plate of this width if there are rows.
+    /// Returns the size of a round card: a disc and, if there are rows, a panel of width `plate`.
     pub(crate) fn round(radius: f64, side: Side, plate: f64, rows: usize) -> Self {
         let disc = 2.0 * radius.floor();
         let (width, height) = match side {
@@ -54,7 +55,7 @@ impl Size {
         Self { form: Form::Round(radius as u8, side), width, height, rows }
     }
 
-    /// Where links meet a card whose middle is given.
+    /// Returns the point at which links attach to a card centred on `middle`.
     pub(crate) fn hub(self, middle: Point) -> Point {
         let Form::Round(radius, side) = self.form else { return middle };
         let (radius, way) = (f64::from(radius), side.direction());
@@ -92,7 +93,7 @@ pub(super) fn draw(card: &PlacedCard, radius: f64, side: Side) -> Shapes {
     }
     let room = if side.direction().x == 0.0 { width } else { 2.0 * radius } + 10.0;
     if is_named {
-        // A bare disc with room to spare keeps its name legible however small it is.
+        // If a disc without rows has spare width, keep its name legible however small the disc is.
         let is_roomy = card.size.rows == 0 && width > 2.0 * radius;
         let largest = (0.31 * radius).max(if is_roomy { Font::Bold.size() } else { 0.0 });
         name(&view.name, hub.moved(0.0, 0.63 * radius), radius, (room, largest), &mut shapes);
@@ -105,14 +106,15 @@ pub(super) fn draw(card: &PlacedCard, radius: f64, side: Side) -> Shapes {
             true => (Style::fill(tone), Tone::Stage(Colour::OnLine)),
             false => (hollow(tone), tone),
         };
-        // A style of its own keeps it above the plate's widgets on a canvas.
+        // A distinct style prevents batching on a canvas, so this stays above the plate's widgets.
         shapes.push((centred(at, font.width(&text) + 8.0, 16.0, 8.0), ground.round()));
         shapes.push(written(&text, font, ink, at, Anchor::Middle));
     }
     shapes
 }
 
-/// A name that is too long for the disc gets a label across it. `largest` limits the size of its font.
+/// Draws a node's name on its disc, with a background box if it is too long for the disc. `largest` is the
+/// maximum font size.
 fn name(name: &str, at: Point, radius: f64, (room, largest): (f64, f64), shapes: &mut Shapes) {
     let fitting = 1.3 * radius * Font::Bold.size() / Font::Bold.width(name).max(1.0);
     let font = Font::bold(fitting.max(0.22 * radius).min(largest));
