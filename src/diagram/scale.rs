@@ -202,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn marks_stand_at_round_values() {
+    fn ticks_are_at_round_values() {
         let minute = shown(Axis::TrueTime, 0.0, 60e9);
         assert_eq!(minute, ["0 s", "10 s", "20 s", "30 s", "40 s", "50 s", "60 s"]);
         assert_eq!(
@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn steps_are_round_and_the_least_that_reach() {
+    fn decimal_step_is_the_smallest_sufficient_round_step() {
         // The reference uses logarithms, which the page avoids.
         for nth in 0..2_600 {
             let least = libm::pow(10.0, f64::from(nth) / 100.0 - 8.0);
@@ -228,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn digits_are_those_that_tell_neighbours_apart() {
+    fn times_are_formatted_with_the_given_decimal_places() {
         let written = |digits, nanos, value| Unit { nanos, digits, name: "s" }.write(value);
         assert_eq!(written(0, 1e9, 59.6e9), "60 s");
         assert_eq!(written(3, 1e9, -1.04e9), "−1.040 s");
@@ -240,7 +240,7 @@ mod tests {
     }
 
     #[test]
-    fn neighbours_never_say_the_same() {
+    fn adjacent_ticks_have_distinct_labels() {
         for (from, length) in [(0.0, 5.0), (40e9, 700.0), (40e9, 3e6), (1e15, 1e9), (-3e9, 7e9)] {
             let texts = shown(Axis::Wall, from, from + length);
             assert!(texts.len() >= 3, "{texts:?}");

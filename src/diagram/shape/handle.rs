@@ -162,14 +162,14 @@ mod tests {
     }
 
     #[test]
-    fn a_drag_follows_the_track_in_steps_and_stops_at_its_ends() {
+    fn drag_snaps_to_steps_and_clamps_to_the_track() {
         let handle = handle(50, &[(0, 100.0), (100, 200.0), (1_100, 300.0)]);
         assert_eq!([0.0, 12.0, -900.0, 60.0, 900.0].map(|by| handle.dragged(by)), [50, 60, 0, 200, 1_100]);
         assert_eq!([1, -9].map(|presses| handle.stepped(presses)), [60, 0]);
     }
 
     #[test]
-    fn a_value_that_rises_upwards_falls_with_a_drag_or_a_key_downwards() {
+    fn moving_down_a_reversed_track_decreases_the_value() {
         let handle = handle(50, &[(0, 400.0), (100, 200.0)]);
         assert_eq!((handle.dragged(40.0), handle.stepped(1)), (30, 40));
     }
