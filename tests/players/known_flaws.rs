@@ -1,14 +1,15 @@
-//! The list of the flaws that pictures still have, `tests/golden/flaws.txt`. It may only shrink.
+//! Reads and updates `tests/golden/flaws.txt`, the list of known layout flaws. The list may only shrink.
 //!
-//! A line begins with its scope, such as a lesson, and a slash. That of a screen begins with `#`, and ends with how often its
-//! sample has the flaw at most. `UPDATE_EXPECT=1` removes lines and lowers counts, and never adds to either.
+//! Each line starts with a scope, such as a lesson ID, and a slash. A line for a screen starts with `#` and
+//! ends with the maximum number of occurrences allowed in that screen's sample. `UPDATE_EXPECT=1` removes
+//! lines and lowers counts, but never adds lines or raises counts.
 
 use std::collections::BTreeSet;
 use std::sync::Mutex;
 
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/flaws.txt");
 
-/// Lessons are walked on all cores, and each may rewrite the file.
+/// Guards the file of known flaws, which lesson tests running in parallel may rewrite.
 static LOCK: Mutex<()> = Mutex::new(());
 
 pub fn listed() -> Vec<String> {
@@ -20,7 +21,7 @@ fn read() -> Vec<String> {
     std::fs::read_to_string(FILE).expect("the list of flaws").lines().map(str::to_owned).collect()
 }
 
-/// A sentence for each difference between the list and all that was found in a scope.
+/// Compares the flaws found in `scope` with the list of known flaws, and returns one message per difference.
 pub fn compare(scope: &str, found: &BTreeSet<String>) -> Vec<String> {
     let (_lock, may_rewrite) = (LOCK.lock(), std::env::var_os("UPDATE_EXPECT").is_some());
     let mut listed = read();
@@ -33,13 +34,14 @@ pub fn compare(scope: &str, found: &BTreeSet<String>) -> Vec<String> {
     differences
 }
 
-/// A line without its count, and that count.
+/// Splits a line of the form `flaw × count` into its two parts. The count defaults to 1.
 pub fn counted(line: &str) -> (&str, usize) {
     let parts = line.rsplit_once(" × ").and_then(|(flaw, count)| Some((flaw, count.parse().ok()?)));
     parts.unwrap_or((line, 1))
 }
 
-/// The same as [`compare`] for a list in memory. If it `may_rewrite`, the lines that are gone are removed instead.
+/// Like [`compare`], but for an in-memory list. If `may_rewrite` is set, fixed flaws are removed from the
+/// list instead of being reported, and counts are lowered.
 pub fn differences(
     listed: &mut Vec<String>,
     scope: &str,

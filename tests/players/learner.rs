@@ -1,4 +1,4 @@
-//! Reads lessons, and makes a learner's moves in them.
+//! Helpers that load lessons and simulate a learner working through them.
 
 use lightcone::app::{HandMsg, LessonMsg, Model, Msg, NetworkMsg, lesson_file, puzzle_step};
 use lightcone::base::Duration;
@@ -9,7 +9,8 @@ use lightcone_course::board::Move;
 
 use crate::memo::Memo;
 
-/// The file of a built-in lesson, or of a fixture that edits of the course leave alone: `released/ID` or `frozen/ID`.
+/// Returns the path of a lesson's file. `id` names either a built-in lesson or, as `released/ID` or
+/// `frozen/ID`, a fixture that does not change when the course is edited.
 pub fn lesson_path(id: &str) -> String {
     match id.split_once('/') {
         Some(("released", id)) => format!("www/editions/9f2a4489/{id}.md"),
@@ -21,37 +22,39 @@ pub fn lesson_path(id: &str) -> String {
     }
 }
 
-/// The lesson in the file that [`lesson_path`] names, read anew: its names depend on the thread's language.
+/// Parses the lesson at [`lesson_path`] without caching, because its names depend on the current thread's
+/// language.
 pub fn read_lesson(id: &str) -> StagedLesson {
     let file = lesson_path(id);
     let text = std::fs::read_to_string(&file).unwrap_or_else(|why| panic!("{file}: {why}"));
     lesson_file::read(&file, &text).unwrap_or_else(|bad| panic!("{bad}"))
 }
 
-/// The same in English. Reading plays runs, so each file is read once for all tests.
+/// Returns a lesson in English. The result is cached across tests, because parsing a lesson simulates its
+/// runs.
 pub fn lesson(id: &str) -> StagedLesson {
     static READ: Memo<StagedLesson> = Memo::new();
     READ.get(id.to_owned(), || read_lesson(id))
 }
 
-/// A model that has opened a built-in lesson and waits for its text.
+/// Returns a model that has opened a built-in lesson and is waiting for its file to load.
 pub fn opening(lesson: &StagedLesson) -> Model {
     let mut model = Model::new(lesson.scene);
     model.open_lesson(lesson.id);
     model
 }
 
-/// The place of a lesson's step, counted from 0.
+/// Returns the zero-based index of `step` in the lesson `id`.
 pub fn place(id: &str, step: &str) -> usize {
     lesson(id).ids.place(step).unwrap_or_else(|| panic!("{id} has no step {step}"))
 }
 
-/// A learner at the beginning of a lesson, who sees the end of each move at once.
+/// Returns a model at the start of the lesson `id`, with animations skipped.
 pub fn learner(id: &str) -> Model {
     learner_at(id, 0)
 }
 
-/// The same learner, who has opened the step at this place by its address.
+/// Returns a model that has opened the lesson `id` directly at the given step index, with animations skipped.
 pub fn learner_at(id: &str, place: usize) -> Model {
     let lesson = lesson(id);
     let mut model = opening(&lesson);
@@ -61,13 +64,13 @@ pub fn learner_at(id: &str, place: usize) -> Model {
     model
 }
 
-/// A learner at this step, who has answered it or found what was to be found.
+/// Goes to the step at the given index and solves it.
 pub fn answered(model: &mut Model, place: usize, step: &Step) {
     model.update(Msg::Guide(LessonMsg::Step(place)));
     answer(model, step);
 }
 
-/// Gives the right answer to the step on screen, or reaches its goal.
+/// Answers the current step correctly, or reaches its goal.
 pub fn answer(model: &mut Model, step: &Step) {
     if let Some(moves) = puzzle_step::spec(model).map(|spec| win(spec)) {
         return puzzle_step::submit(model, &moves);
@@ -94,15 +97,15 @@ pub fn answer(model: &mut Model, step: &Step) {
     wait(model);
 }
 
-/// A shortest win of a puzzle, which is searched once for all tests.
+/// Returns a shortest winning sequence of moves for a puzzle. The result is cached across tests.
 pub fn win(spec: &PuzzleSpec) -> Vec<Move> {
     static FOUND: Memo<Vec<Move>> = Memo::new();
     FOUND
         .get(format!("{:?} {}", spec.budget, spec.given.text), || puzzle_step::solution(spec).expect("a win"))
 }
 
-/// Does the timed acts of the present goal's solution with the hand controls, or types its mended program.
-/// Returns the actions of any other goal.
+/// Solves the current goal if it uses the manual controls or asks for a fixed program. For any other goal,
+/// returns the solution's actions for the caller to apply.
 pub fn solve_by_hand(model: &mut Model) -> Vec<Action> {
     let Some(moment) = model.present_moment().cloned() else { return Vec::new() };
     if let Some(text) = model.text_to_mend().and(moment.solution.as_ref()).and_then(|run| run.program()) {
@@ -122,7 +125,8 @@ pub fn solve_by_hand(model: &mut Model) -> Vec<Action> {
     Vec::new()
 }
 
-/// The tap or the drag that does this to a message.
+/// Converts a drop or delay act to the UI message of the equivalent tap or drag. Returns `None` for other
+/// acts.
 pub fn network_msg(act: &Act) -> Option<Msg> {
     match *act {
         Act::Drop(name) => Some(Msg::Network(NetworkMsg::Toggle(name))),
@@ -137,7 +141,7 @@ pub fn wait(model: &mut Model) {
     }
 }
 
-/// Leaves the step's instrument, if it has one, for the lanes with their cards.
+/// Switches from the step's instrument view, if it has one, to the space-time diagram.
 pub fn show_lanes(model: &mut Model) {
     if model.instrument().is_some() {
         model.update(Msg::Instrument(lightcone::app::instrument::InstrumentMsg::Show(None)));

@@ -1,4 +1,5 @@
-//! What the test programs share. Here are small programs and stages for the tests of the network, which know no scene.
+//! Helpers shared by the test binaries. This file has small programs and setups for the network tests, which
+//! do not depend on any scene.
 
 #![allow(dead_code, reason = "each test binary uses some of them")]
 
@@ -26,14 +27,15 @@ pub const B: NodeId = NodeId(1);
 
 const TICK: TimerId = TimerId::new("tick", 0);
 
-/// What beacons say.
+/// The message that a `Beacon` sends.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Beat {
     pub nth: u32,
     pub words: [u16; 4],
 }
 
-/// Node 0 says something to the last node at every tick. Whoever hears it counts what made sense.
+/// A test program in which node 0 sends a message to the last node on every tick. The receiver counts the
+/// messages that it can decode.
 #[derive(Clone, Debug, Serialize)]
 pub struct Beacon {
     pub every: Duration,
@@ -73,14 +75,15 @@ impl Program for Beacon {
     }
 }
 
-/// What gossips say. Of one length, whatever it says.
+/// The message that `Gossip` nodes exchange. Its encoded size is constant.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Rumour {
     pub hops: u8,
     pub digest: [u8; 8],
 }
 
-/// Every node tells someone something now and then, passes on what it hears, and writes some of it down.
+/// A test program in which every node periodically messages a random node, echoes some of the messages it
+/// receives, and occasionally writes to disk.
 #[derive(Clone, Debug, Serialize)]
 pub struct Gossip {
     pub nodes: u16,
@@ -128,7 +131,7 @@ impl Program for Gossip {
     fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
         if timer == TICK {
             cx.set_timer(TICK, self.every);
-            // The clocks that a node can read are part of what it says, so that they are part of the trace.
+            // Mix the node's clock reading into its messages, so that the reading affects the trace.
             let reading = cx.wall().0.to_le_bytes();
             self.digest.iter_mut().zip(reading).for_each(|(own, byte)| *own ^= byte);
         }
@@ -157,7 +160,8 @@ impl Program for Gossip {
     }
 }
 
-/// All faults of the catalogue; those named are let in, with their dials at these values.
+/// Returns settings for every fault in the catalogue. The faults in `broken` are enabled, and `dials`
+/// overrides default values.
 pub fn faults_with(broken: &[&str], dials: &[(&str, i64)]) -> Vec<FaultSetting> {
     for (name, _) in dials {
         let is_known =
@@ -176,11 +180,11 @@ pub fn faults_with(broken: &[&str], dials: &[(&str, i64)]) -> Vec<FaultSetting> 
     faults::ALL.iter().map(setting).collect()
 }
 
-/// The dials that make `reliable` do nothing; a test then turns one up.
+/// Dial values that turn off every effect of the `reliable` fault, so that a test can enable just one.
 pub const CALM: [(&str, i64); 4] =
     [("reliable.loss", 0), ("reliable.duplicate", 0), ("reliable.reorder", 0), ("reliable.corrupt", 0)];
 
-/// A beacon at node 0 of this topology that speaks to the last node at every tick, `beats` times.
+/// Returns a setup in which node 0 sends `beats` messages to the last node, one per interval `every`.
 pub fn beacon(topology: Topology, every: Duration, beats: u64, faults: Vec<FaultSetting>) -> Setup {
     let nodes = topology.places.len();
     let to = NodeId(nodes as u16 - 1);
@@ -191,14 +195,14 @@ pub fn beacon(topology: Topology, every: Duration, beats: u64, faults: Vec<Fault
         script: Script::default(),
         seed: Seed(11),
         faults,
-        // Half a tick for the last beat to arrive.
+        // Allow half a tick for the last message to arrive.
         horizon: TrueTime(every.0 * beats + every.0 / 2),
         stay_least: Duration::millis(1),
         limits: Limits::default(),
     }
 }
 
-/// Gossips on this topology for so long.
+/// Returns a setup that runs `Gossip` on every node of `topology` for the given duration.
 pub fn gossip(topology: Topology, long: Duration, faults: Vec<FaultSetting>) -> Setup {
     let nodes = topology.places.len();
     let (n, every) = (nodes as u16, Duration::millis(10));
@@ -215,19 +219,19 @@ pub fn gossip(topology: Topology, long: Duration, faults: Vec<FaultSetting>) -> 
     }
 }
 
-/// So many nodes that write in this codec.
+/// Returns the specifications of `nodes` servers named `n0`, `n1` and so on, which all use `codec`.
 pub fn names(nodes: usize, codec: Codec) -> Vec<NodeSpec> {
     (0..nodes).map(|n| NodeSpec { codec, ..NodeSpec::new(format!("n{n}"), Role::Server) }).collect()
 }
 
-/// The run of this to its end.
+/// Runs `setup` to completion and returns the engine.
 pub fn run(setup: Setup) -> Engine {
     let mut engine = Engine::new(Arc::new(setup));
     finish(&mut engine);
     engine
 }
 
-/// Steps until the run ends, and says why.
+/// Steps the engine until the run ends, and returns the reason why it ended.
 pub fn finish(engine: &mut Engine) -> Ended {
     loop {
         if let Err(ended) = engine.step() {
@@ -236,14 +240,16 @@ pub fn finish(engine: &mut Engine) -> Ended {
     }
 }
 
-/// Fails unless a share that was seen in `n` independent cases is as expected, within five deviations.
+/// Asserts that the proportion `seen / n` of independent trials is within five standard deviations of
+/// `expected`.
 pub fn assert_share(seen: usize, n: usize, expected: f64, what: &str) {
     let deviation = (expected * (1.0 - expected) / n as f64).sqrt();
     let share = seen as f64 / n as f64;
     assert!((share - expected).abs() <= 5.0 * deviation, "{what}: {share} of {n}, expected {expected}");
 }
 
-/// Fails unless the mean of independent values is as expected, within five deviations of a mean of so many.
+/// Asserts that the mean of independent samples is within five standard errors of `expected`. `deviation` is
+/// the standard deviation of one sample.
 pub fn assert_mean(values: &[f64], expected: f64, deviation: f64, what: &str) {
     assert!(values.len() > 30, "{what}: only {} values", values.len());
     let mean = values.iter().sum::<f64>() / values.len() as f64;

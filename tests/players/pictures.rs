@@ -1,4 +1,4 @@
-//! Lays out a model's lanes and instrument as the page does, and finds what no run may show in them.
+//! Lays out a model's space-time diagram and instrument as the page does, and checks them for layout defects.
 
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
@@ -14,13 +14,13 @@ use lightcone::sim::{EventKind, Trace};
 
 use super::flaws::{Flaw, flaws, unsaid};
 
-/// The picture below its caption in a window of 1366 × 657, and on a tall phone.
+/// Picture sizes (excluding the caption) and their names, for a 1366 × 657 window and a tall phone.
 pub const SIZES: [((f64, f64), &str); 2] = [((942.0, 516.0), "wide"), ((378.0, 384.0), "phone")];
 
-/// The same in a window of 390 × 664, which the lessons of the path must fit.
+/// The picture size in a 390 × 664 window. Lessons on the learning path must fit in it.
 const LOW_PHONE: (f64, f64) = (378.0, 320.0);
 
-/// The sizes at which the laws look at the model's lesson.
+/// Returns the picture sizes, with their names, at which the model's lesson is checked.
 pub fn sizes(model: &Model) -> [((f64, f64), &'static str); 2] {
     if is_on_path(model) { [SIZES[0], (LOW_PHONE, "phone")] } else { SIZES }
 }
@@ -33,16 +33,16 @@ pub fn is_of_path(lesson: &str) -> bool {
     syllabus::path_lessons().any(|topic| topic.id == lesson)
 }
 
-/// The stage on a large screen, and on a tall phone.
+/// Stage sizes in pixels for a large screen and a tall phone.
 pub const DESKTOP: (f64, f64) = (1_036.0, 720.0);
 pub const PHONE: (f64, f64) = (378.0, 460.0);
 
-/// Whether time runs down in lanes of this size.
+/// Returns whether a diagram of this size is narrow enough to use a vertical time axis.
 pub fn is_narrow((width, height): (f64, f64)) -> bool {
     width <= PHONE.0 || width < height
 }
 
-/// The lanes of a step at one size, with time running down where that is narrow.
+/// A lesson step's space-time diagram, laid out at one size. The time axis is vertical at narrow sizes.
 pub struct Layout {
     pub size: (f64, f64),
     pub view: View,
@@ -71,7 +71,8 @@ pub fn staged(model: &Model, size: (f64, f64)) -> Stage {
     Layout::of(&mut PictureCache::default(), model, size).stage
 }
 
-/// The messages that led to an event, turn by turn, as far back as a timer or an order.
+/// Returns the chain of messages that triggered `event`, tracing back as far as a timer or an external
+/// command.
 fn triggers(trace: &Trace, mut event: EventId) -> Vec<MessageId> {
     let mut all = Vec::new();
     loop {
@@ -87,7 +88,7 @@ fn triggers(trace: &Trace, mut event: EventId) -> Vec<MessageId> {
     }
 }
 
-/// What is wrong with the spotlight and its labels.
+/// Checks the highlighted part of the diagram and its labels, and returns a description of each defect.
 pub fn spotlight_faults(model: &Model, layout: &Layout) -> Vec<String> {
     let (picture, trace, mut wrong) = (&layout.stage.picture, model.trace(), Vec::new());
     wrong.extend(
@@ -111,11 +112,11 @@ pub fn spotlight_faults(model: &Model, layout: &Layout) -> Vec<String> {
     wrong
 }
 
-/// The messages and deeds that a step's sentences name, each with its words.
+/// Returns the messages and local events that a step's text mentions, each with its expected label.
 pub fn named(model: &Model, light: &Spotlight) -> Vec<(Hit, String)> {
     let (trace, carried) = (model.trace(), |it| lightcone::diagram::words::carried(model.engine(), it));
     let messages = light.named_messages.iter().map(|&it| (Hit::Message(it, 0), carried(it)));
-    // A callout speaks for its event, and so does the bar of an operation.
+    // An event with a callout or an operation bar needs no label of its own.
     let ends =
         trace.notes().filter(|note| note.kind.is_operation()).flat_map(|note| [note.began, note.ended]);
     let marked = Vec::from_iter(model.broken().iter().map(|mark| mark.event).chain(ends.flatten()));
@@ -126,7 +127,8 @@ pub fn named(model: &Model, light: &Spotlight) -> Vec<(Hit, String)> {
     messages.chain(deeds).collect()
 }
 
-/// The model's instrument on a stage of this size, of which the strip of lanes takes its share.
+/// Draws the model's instrument on a stage of the given size, leaving space for the strip that shows the
+/// lanes.
 pub fn shown(model: &Model, (width, height): (f64, f64)) -> Instrument {
     let draw = |height| {
         PictureCache::default().instrument(model, (width, height)).expect("an instrument").expect("it fits")
@@ -135,7 +137,8 @@ pub fn shown(model: &Model, (width, height): (f64, f64)) -> Instrument {
     if whole.strip == 0.0 { whole } else { draw(height * (1.0 - whole.strip)) }
 }
 
-/// The texts of a class of figures with their boxes; all texts for an empty class.
+/// Returns the texts and bounding boxes of all figures with the given class. An empty `class` matches every
+/// figure.
 pub fn texts(drawing: &Drawing, class: &str) -> Vec<(String, Rect)> {
     let figures = drawing.layers.iter().flatten().filter(|it| class.is_empty() || it.class == class);
     let text = |(shape, _): &(Shape, _)| match shape {
@@ -148,7 +151,7 @@ pub fn texts(drawing: &Drawing, class: &str) -> Vec<(String, Rect)> {
     figures.flat_map(|figure| &figure.shapes).filter_map(text).collect()
 }
 
-/// What is wrong with the model's instrument at either size.
+/// Checks the model's instrument at desktop and phone sizes, and returns a description of each defect.
 pub fn faults(model: &Model) -> Vec<String> {
     let mut faults = Vec::new();
     for size in [SIZES[0].0, if is_on_path(model) { LOW_PHONE } else { PHONE }] {

@@ -1,4 +1,4 @@
-//! Faults that exist for the tests alone: stand-ins for those to come, as far as the seam is concerned.
+//! Test-only faults that exercise the interface between the engine and fault implementations.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -10,7 +10,7 @@ use lightcone::sim::{
 
 use super::{A, B};
 
-/// The line of a catalogue that has no dials.
+/// Creates a catalogue entry for a fault without dials.
 pub const fn entry(id: &'static str, make: fn(&[i64]) -> Box<dyn Fault>) -> FaultEntry {
     FaultEntry {
         id,
@@ -23,16 +23,17 @@ pub const fn entry(id: &'static str, make: fn(&[i64]) -> Box<dyn Fault>) -> Faul
     }
 }
 
-/// The fault with its assumption broken.
+/// Returns a setting that enables the fault `entry`.
 pub fn broken(entry: &'static FaultEntry) -> FaultSetting {
     FaultSetting { entry, is_held: false, dials: Vec::new() }
 }
 
-/// How long a frame takes up the line, and how many wait for it at most.
+/// The transmission time of one frame, and the capacity of a link's queue.
 pub const FRAME: Duration = Duration::micros(2_500);
 pub const PLACES: usize = 2;
 
-/// A line that takes one frame after the other, those of even number first, and turns away what finds no place.
+/// A fault that makes each link transmit one frame at a time. Even-numbered frames leave the queue first, and
+/// frames are dropped when it is full.
 #[derive(Clone, Debug, Default)]
 struct Line {
     links: BTreeMap<LinkId, (TrueTime, VecDeque<MessageRef>)>,
@@ -74,7 +75,7 @@ impl Fault for Line {
 
 pub static LINE: FaultEntry = entry("line", |_| Box::new(Line::default()));
 
-/// A slow processor: so long for each byte that is written, half of it for one that is read.
+/// A fault that simulates a slow processor: 200 µs per byte sent and 100 µs per byte received.
 #[derive(Clone, Debug)]
 struct Slow;
 
@@ -101,7 +102,7 @@ impl Fault for Slow {
 
 pub static SLOW: FaultEntry = entry("slow", |_| Box::new(Slow));
 
-/// Takes the line from node 0 to node 1 out of contact after a while, and brings it back longer.
+/// A fault that disconnects the link from node 0 to node 1, and later reconnects it with a longer delay.
 #[derive(Clone, Debug)]
 struct Pass;
 

@@ -1,4 +1,5 @@
-//! The public items that later releases add to those of `api.rs`, with their signatures. It is compiled and never run.
+//! Pins the signatures of public items that were released after those in `api.rs`. This file is only
+//! compiled, never run.
 
 use lightcone::app::hand_in::Outcome;
 use lightcone::base::NodeId;

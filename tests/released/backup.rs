@@ -1,4 +1,4 @@
-//! The backup that follows a hand-in's `end`.
+//! Tests restoring the backup that follows the `end` line of a released hand-in file.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! The released ids of the catalogues, and the ranges of dials.
+//! Checks that released catalogue IDs and dial ranges remain valid.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -32,7 +32,8 @@ fn ids_are_still_listed() {
     assert!(gone.is_empty(), "these ids are gone: {gone:?}");
 }
 
-/// Links and sessions leave out the dials that stand at their default, so a default is part of their meaning.
+/// Links and sessions omit dials that have their default value, so changing a default would change their
+/// meaning.
 #[test]
 fn dials_keep_their_unit_and_default_and_at_least_their_range() {
     let catalogue = run("list --json").json();

@@ -1,4 +1,4 @@
-//! The released commands and flags, and the runs that they print.
+//! Checks that released commands and flags still work and produce the same runs.
 
 use std::collections::BTreeSet;
 
@@ -14,7 +14,8 @@ fn commands_and_flags_work_with_their_exit_status() {
     }
 }
 
-/// `serve` does not return, `pack` needs a built page and `words` on many lessons is slow, so these are only parsed.
+/// These commands are only parsed: `serve` never returns, `pack` needs a built page, and `words` is slow on
+/// many lessons.
 #[test]
 fn the_flags_of_commands_that_are_not_run_are_accepted() {
     for line in [lines("9f2a4489/serve.txt"), lines("448f7403/parsed-only.txt")].concat() {
@@ -43,7 +44,7 @@ fn a_choice_is_set_by_its_number_id_and_title() {
     }
 }
 
-/// The number that `--dial DIAL=VALUE` sets.
+/// Returns the numeric value that the dial has after `--dial DIAL=VALUE`.
 pub fn dial_value(scene: &str, dial: &str, value: &str) -> String {
     let output = run_with(["run", scene, "--turns", "0", "--json", "--dial", &format!("{dial}={value}")]);
     output.json()["settings"]["dials"][dial].to_string()

@@ -1,4 +1,5 @@
-//! What has changed since the first release: titles of choices, the runs of four scenes, and the form of progress.
+//! Tests compatibility with what changed after the first release: choice titles, the runs of four scenes, and
+//! the progress format.
 
 use lightcone::app::{Link, Model, Progress};
 

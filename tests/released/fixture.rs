@@ -10,17 +10,17 @@ use serde_json::Value;
 const RELEASES: [&str; 7] =
     ["a3efe764", "a87a7fd8", "9f2a4489", "448f7403", "d223fa9d", "9f7210a0", "2acc4a78"];
 
-/// A release and those after it.
+/// Returns the release `first` and all later releases.
 pub fn since(first: &str) -> &'static [&'static str] {
     &RELEASES[RELEASES.iter().position(|release| *release == first).expect("a release")..]
 }
 
-/// The whole text of a fixture, by its path below `data`.
+/// Reads a fixture, given its path relative to the `data` folder.
 pub fn text(name: &str) -> String {
     fs::read_to_string(path(name)).unwrap_or_else(|error| panic!("{name}: {error}"))
 }
 
-/// The lines of a fixture without its comments and empty lines.
+/// Returns the lines of a fixture, skipping comments and empty lines.
 pub fn lines(name: &str) -> Vec<String> {
     let is_data = |line: &&str| !line.is_empty() && !line.starts_with("//");
     let lines: Vec<String> = text(name).lines().filter(is_data).map(str::to_owned).collect();
@@ -28,7 +28,7 @@ pub fn lines(name: &str) -> Vec<String> {
     lines
 }
 
-/// The fixtures that a release lacks, since it added nothing to them.
+/// Fixture files that do not exist because their release added no new cases.
 const NOTHING_ADDED: [&str; 15] = [
     "9f7210a0/choices.txt",
     "9f7210a0/dials.txt",
@@ -47,19 +47,19 @@ const NOTHING_ADDED: [&str; 15] = [
     "2acc4a78/problems.txt",
 ];
 
-/// The lines of the fixtures of this name in a release and those after it.
+/// Concatenates the lines of the fixture `name` from the release `first` and all later releases.
 pub fn lines_since(first: &str, name: &str) -> Vec<String> {
     let files = since(first).iter().map(|release| format!("{release}/{name}"));
     files.filter(|file| !NOTHING_ADDED.contains(&file.as_str())).flat_map(|file| lines(&file)).collect()
 }
 
-/// The first words of a line; the last part is the rest of it.
+/// Splits `line` at spaces into `N` parts. The last part is the rest of the line.
 pub fn split<const N: usize>(line: &str) -> [&str; N] {
     let parts: Vec<&str> = line.splitn(N, ' ').collect();
     parts.try_into().unwrap_or_else(|_| panic!("fewer than {N} parts: {line}"))
 }
 
-/// Equality, except that an object may have gained fields.
+/// Asserts that two JSON values are equal, except that objects in `now` may have additional fields.
 pub fn assert_contains(now: &Value, released: &Value, path: &str) {
     match (now, released) {
         (Value::Object(now), Value::Object(released)) => {
@@ -78,7 +78,7 @@ pub fn assert_contains(now: &Value, released: &Value, path: &str) {
     }
 }
 
-/// Where a fixture is. `RELEASE/lessons` stands for the editions that the product keeps.
+/// Returns the path of a fixture. `RELEASE/lessons` maps to `www/editions/RELEASE`.
 pub fn path(name: &str) -> PathBuf {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     match name.split_once("/lessons").filter(|(release, _)| RELEASES.contains(release)) {
@@ -87,7 +87,7 @@ pub fn path(name: &str) -> PathBuf {
     }
 }
 
-/// A path for a temporary file or folder that no other test uses.
+/// Returns a unique path for a temporary file or folder.
 pub fn temporary() -> PathBuf {
     static FILES: AtomicU32 = AtomicU32::new(0);
     let name = format!("released-{}-{}", process::id(), FILES.fetch_add(1, Ordering::Relaxed));
@@ -97,13 +97,13 @@ pub fn temporary() -> PathBuf {
 /// The result of a command.
 pub struct Output {
     pub status: u8,
-    /// What it wrote to the file `OUT` if it names one, or else to stdout.
+    /// The contents of the output file if the command had an `OUT` argument, and its stdout otherwise.
     pub text: String,
     pub stderr: String,
 }
 
 impl Output {
-    /// What `lint` printed, for the message of a failed test.
+    /// Returns the output of `lint` without warnings or success lines, for use in assertion messages.
     pub fn without_warnings(&self) -> String {
         let matters = |line: &&str| !line.contains("warning: ") && !line.ends_with("no problems");
         self.text.lines().chain(self.stderr.lines()).filter(matters).collect::<Vec<_>>().join("\n")
@@ -114,12 +114,12 @@ impl Output {
     }
 }
 
-/// Runs a command line whose arguments hold no spaces.
+/// Runs a command line, splitting it into arguments at spaces.
 pub fn run(line: &str) -> Output {
     run_with(line.split(' '))
 }
 
-/// Runs a command. `@NAME` stands for a fixture and `OUT` for a temporary file.
+/// Runs a command. An argument `@NAME` expands to a fixture's path, and `OUT` to a temporary file.
 pub fn run_with<'a>(args: impl IntoIterator<Item = &'a str>) -> Output {
     let file = temporary();
     let expand = |arg: &str| match arg.strip_prefix('@') {

@@ -1,4 +1,5 @@
-//! Released hand-ins and their points, progress by step id, and SCORM's `suspend_data`.
+//! Checks that released hand-ins keep their points and per-step progress, including through SCORM's
+//! `suspend_data`.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -10,12 +11,13 @@ use crate::fixture::{lines, run, since, split, text};
 use crate::lessons::{BUILT_IN, changed};
 use crate::size;
 
-/// A hand-in with every point of a release's built-in course.
+/// Returns a hand-in file that earns full marks on the built-in course of `release`.
 pub fn whole_course(release: &str) -> String {
     text(&format!("{release}/whole-course.hand-in.txt"))
 }
 
-/// Each release, and the progress of its [`whole_course`] after every lesson of today was opened.
+/// For each release, the progress that results from loading its [`whole_course`] hand-in and opening every
+/// current lesson.
 pub static OPENED: LazyLock<Vec<(&str, Progress)>> = LazyLock::new(|| {
     let open = |release: &&'static str| {
         let mut model = Model::new(lightcone::scenes::OPENING);
@@ -25,7 +27,7 @@ pub static OPENED: LazyLock<Vec<(&str, Progress)>> = LazyLock::new(|| {
     since("9f2a4489").iter().map(open).collect()
 });
 
-/// The cells of a line of CSV, without their quotes.
+/// Splits a CSV line into cells and strips their quotes.
 fn cells(line: &str) -> Vec<String> {
     let (mut cells, mut is_quoted) = (vec![String::new()], false);
     for sign in line.chars() {
@@ -60,7 +62,8 @@ fn right_answers_earn_every_point_of_the_released_lessons() {
     for release in ["9f2a4489", "448f7403"] {
         check_grades(release, "whole-course", Some("lessons"));
     }
-    // A later hand-in names its course, and the system tests grade it so. That leaves the files that have changed since.
+    // Later hand-ins name their course, and the system tests grade them that way. Only lessons whose files
+    // have since changed need grading here.
     for release in since("d223fa9d") {
         let (hand_in, mut book) = (whole_course(release), Gradebook::default());
         book.add("ada.txt".to_owned(), Ok(hand_in.clone()));
@@ -70,19 +73,19 @@ fn right_answers_earn_every_point_of_the_released_lessons() {
         let wrong: Vec<_> = row.marks.iter().filter(|mark| mark.outcome != Outcome::Passed).collect();
         assert_eq!((row.points(), wrong), (row.max_points(), Vec::new()), "{release}");
     }
-    // Submitting all seven takes long. The page's hand-in has a quick challenge.
+    // Submitting all seven challenges is slow. The `page` hand-in covers a quick one.
     if size::is_all() {
         check_grades("448f7403", "challenges", None);
     }
 }
 
-/// Half of them were solved under the name, before the learner added a number.
+/// Half of the problems were solved under the learner's name, before a student number was added.
 #[test]
 fn personal_problems_of_every_kind_and_size_keep_their_points() {
     check_grades("d223fa9d", "problems", None);
 }
 
-/// They were dealt to a name that the learner then spelt differently.
+/// The problems were generated from a name whose spelling the learner later changed.
 #[test]
 fn problems_of_later_kinds_and_sets_keep_their_points() {
     check_grades("9f7210a0", "problems", None);
@@ -111,14 +114,14 @@ fn a_hand_in_keeps_every_line_when_it_is_written_again() {
         let released = text(&format!("{release}/page.hand-in.txt"));
         let written = HandIn::read(&released).expect("a hand-in").write();
         let mut kept = written.lines();
-        // The first line has the version.
+        // Skip the first line, which contains the version.
         for line in released.lines().skip(1) {
             assert!(kept.any(|own| own == line), "`{line}` is missing in:\n{written}");
         }
     }
 }
 
-/// Each step of a hand-in: its lesson, its id, its evidence and its first answer.
+/// Parses the steps of a hand-in file as `[lesson ID, step ID, evidence, first answer]`.
 pub fn steps(hand_in: &str) -> Vec<[&str; 4]> {
     let (mut lesson, mut steps) = ("", Vec::new());
     for line in hand_in.lines() {
@@ -153,7 +156,7 @@ fn steps_that_still_exist_keep_their_progress_and_evidence() {
     }
 }
 
-/// The longest runs did not fit, and are only marked as solved.
+/// The longest solutions exceeded the size limit of `suspend_data`, so those steps are only marked as solved.
 #[test]
 fn suspend_data_of_the_whole_course_keeps_every_step_and_point() {
     for (release, too_long) in [("9f2a4489", 20), ("448f7403", 27), ("d223fa9d", 38), ("9f7210a0", 28)] {

@@ -1,4 +1,4 @@
-//! The fields and types of every JSON output.
+//! Checks that every JSON output keeps its released fields and types.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,10 +6,10 @@ use serde_json::Value;
 
 use crate::fixture::{run, since, split, text};
 
-/// Objects whose keys are data, such as names of nodes.
+/// Names of JSON objects whose keys are data, such as node names, instead of fixed fields.
 const MAPS: [&str; 4] = ["assume", "dials", "fields", "vector"];
 
-/// The types that occur at each path.
+/// A map from each JSON path to the types of the values found there.
 type Shape = BTreeMap<String, BTreeSet<&'static str>>;
 
 #[test]
@@ -20,7 +20,8 @@ fn fields_are_still_there_with_their_types() {
     }
 }
 
-/// `outputs` holds the JSON of the commands so far, since a release may add fields to the same command.
+/// Checks the JSON fields listed in `fixture`. `outputs` caches each command's output, because several
+/// releases may list the same command.
 fn check_fields(fixture: &str, outputs: &mut BTreeMap<String, Value>) {
     let paragraphs: Vec<&str> = fixture.split("\n\n").skip(1).collect();
     assert!(!paragraphs.is_empty());

@@ -1,4 +1,5 @@
-//! The addresses of released steps, and the lesson files and course lists that teachers have copied.
+//! Checks that released step URLs, and the lesson files and course lists that teachers have copied, still
+//! work.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -12,7 +13,7 @@ use lightcone_www::{EDITIONS, LESSONS};
 
 use crate::fixture::{lines, lines_since, path, run, since, split, text};
 
-/// The built-in lessons of today.
+/// The current built-in lessons.
 pub static BUILT_IN: LazyLock<Vec<StagedLesson>> = LazyLock::new(|| {
     let read = |(id, text): &(&str, &str)| lesson_file::read(&format!("{id}.md"), text).expect("a lesson");
     LESSONS.iter().map(read).collect()
@@ -22,7 +23,8 @@ pub fn built_in(id: &str) -> &'static StagedLesson {
     BUILT_IN.iter().find(|it| it.id == id).unwrap_or_else(|| panic!("#{id} leads to no lesson"))
 }
 
-/// The lesson of each of [`EDITIONS`], unless its file is still built in.
+/// The parsed lesson for each entry of [`EDITIONS`], or `None` if its file is identical to a current built-in
+/// lesson.
 static CHANGED: LazyLock<Vec<Option<StagedLesson>>> = LazyLock::new(|| {
     let read = |(file, text): &(&str, &str)| {
         let is_changed = LESSONS.iter().all(|(_, present)| present != text);
@@ -31,19 +33,19 @@ static CHANGED: LazyLock<Vec<Option<StagedLesson>>> = LazyLock::new(|| {
     EDITIONS.iter().map(read).collect()
 });
 
-/// A released lesson, unless its file is still built in.
+/// Returns the lesson `id` as of `release`, or `None` if its file has not changed since.
 pub fn changed(release: &str, id: &str) -> Option<&'static StagedLesson> {
     let path = format!("editions/{release}/{id}.md");
     let place = EDITIONS.iter().position(|(kept, _)| *kept == path);
     CHANGED[place.unwrap_or_else(|| panic!("keep www/{path}, and list it in www/lib.rs"))].as_ref()
 }
 
-/// A lesson as it was released.
+/// Returns the lesson `id` as of `release`.
 pub fn edition(release: &str, id: &str) -> &'static StagedLesson {
     changed(release, id).unwrap_or_else(|| built_in(id))
 }
 
-/// An unknown address is read as a link, and refused when it is opened.
+/// An unrecognised address parses as `Route::Link`, and is only rejected when opened.
 #[test]
 fn addresses_are_known_and_keep_all_their_parts() {
     for address in lines_since("448f7403", "addresses.txt") {
@@ -62,7 +64,7 @@ fn a_number_leads_to_the_same_kind_of_step_or_near_a_deleted_one() {
         let StagedLesson { ids, lesson, .. } = built_in(id);
         assert!(ids.nearest(number).is_some_and(|place| place < lesson.steps.len()), "{address}");
         if let Some(place) = ids.place(number) {
-            // A task may take in the exercise of a step that was retired into it.
+            // A task step may absorb the exercise of a retired step that redirects to it.
             let now = kind(&lesson.steps[place]);
             let was_retired_into_it = |[other, kind]: [&str; 2]| {
                 let number = other.strip_prefix(&format!("#{id}/"));
@@ -89,7 +91,8 @@ fn kind(step: &Step) -> String {
     }
 }
 
-/// What a step's stored evidence depends on.
+/// Describes the part of a step that stored answers depend on: its kind and, for a question, the number of
+/// the correct choice.
 fn task(step: &Step) -> String {
     match step.choices.iter().position(|choice| choice.is_right) {
         Some(right) => format!("answer {}", right + 1),
@@ -135,7 +138,7 @@ fn released_lesson_files_are_read_with_their_steps() {
     }
 }
 
-/// `UPDATE_EXPECT=1` writes the index anew. It is part of the product, and no fixture.
+/// `UPDATE_EXPECT=1` regenerates the index of editions. It is part of the product, not a frozen fixture.
 #[test]
 fn the_index_of_editions_lists_their_tasks() {
     let mut index = String::new();
@@ -149,7 +152,7 @@ fn the_index_of_editions_lists_their_tasks() {
         .assert_eq(&index);
 }
 
-/// Warnings are allowed.
+/// Lint warnings do not fail this test.
 #[test]
 fn a_teachers_course_lints_without_errors() {
     for release in since("9f2a4489") {

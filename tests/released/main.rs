@@ -1,8 +1,9 @@
-//! What the releases offer and what their users stored, held against the working tree. `docs/compatibility.md` states
-//! the promise.
+//! Backward-compatibility tests, which check the current code against released interfaces and the data that
+//! users have stored. `docs/compatibility.md` states the guarantees.
 //!
-//! The fixtures in `data/COMMIT` were written by the release of that commit. They are frozen: nothing rewrites them,
-//! and a test that fails here is fixed in the product. A release's folder holds its lessons and steps, and what it added.
+//! The fixtures in `data/COMMIT` were written by the release at that commit. They are frozen: if a test
+//! fails, fix the product, never the fixture. Each release's folder covers its lessons and steps, and
+//! whatever else it added.
 
 #![cfg(not(target_arch = "wasm32"))]
 

@@ -1,4 +1,4 @@
-//! The playground's links, and the ids of the dares and the day's scores that a browser stores.
+//! Checks released playground links, and the dare IDs and day scores that browsers have stored.
 
 use lightcone::app::Link;
 use lightcone::app::play::{Dares, PlayMsg, Playground, day};
@@ -7,7 +7,7 @@ use lightcone::scenes::shop::{Defence, Flip};
 
 use crate::fixture::{lines_since, split};
 
-/// The playground refuses a link whose run has changed, or that its switches cannot show.
+/// The playground rejects a link whose run has changed, or whose settings its switches cannot represent.
 #[test]
 fn links_open_in_the_playground_with_their_switches_and_order() {
     for line in lines_since("d223fa9d", "play-links.txt") {

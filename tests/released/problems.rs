@@ -1,4 +1,5 @@
-//! Generated problems: those of an address or an exam, and those of a name, a number or a sheet's variant.
+//! Checks that the same practice problems are still generated from an address, an exam, a learner's name or
+//! number, or a worksheet variant.
 
 use lightcone::analysis::practice::{Answer, Task};
 use lightcone::app::hand_in::problems::{self, Learner};
@@ -69,7 +70,7 @@ fn an_exam_keeps_its_problems_and_stored_answers_keep_their_marks() {
     }
 }
 
-/// The address, points and key of each problem, variant by variant.
+/// Returns one line per problem in each exam variant, with the problem's address, points and answer key.
 fn printed(exam: &RoomExam) -> Vec<String> {
     let mut all = Vec::new();
     for &seed in &exam.seeds {

@@ -1,4 +1,5 @@
-//! Step: the addresses of games, whose moves a browser also stores, and the budgets of `search --orders`.
+//! Checks released addresses of Step games (whose moves browsers also store) and the budgets of
+//! `search --orders`.
 
 use std::sync::LazyLock;
 
@@ -20,7 +21,7 @@ fn address(fragment: &str) -> Address {
 static LADDER: LazyLock<Vec<Puzzle>> =
     LazyLock::new(|| puzzle_sets::ALL.iter().flat_map(|set| Group::of(built_in(set.id)).puzzles).collect());
 
-/// The game of an address that wins round 1.
+/// Restores a puzzle game from a URL fragment, and asserts that it wins round 1.
 fn won(fragment: &str) -> Game {
     let Address { puzzle, game: moves } = address(fragment);
     let found = LADDER.iter().find(|it| it.id == puzzle).unwrap_or_else(|| panic!("{puzzle} is gone"));

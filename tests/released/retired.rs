@@ -1,4 +1,4 @@
-//! Released steps that the built-in lessons no longer have: their addresses, and the work that was stored on them.
+//! Tests the addresses and stored work of released steps that have been removed from the built-in lessons.
 
 use lightcone::app::Progress;
 use lightcone::app::hand_in::{Gradebook, HandIn, Mark, Outcome};
@@ -13,7 +13,7 @@ fn has((lesson, step): (&str, &str)) -> bool {
     built_in(lesson).ids.all().iter().any(|id| id == step)
 }
 
-/// The hand-in that the page writes of this progress.
+/// Returns the hand-in file that the page would export for the `stored` progress.
 fn handed_in_again(stored: &Progress) -> String {
     let mut work = HandIn::default();
     for lesson in stored.lessons() {

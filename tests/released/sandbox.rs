@@ -1,4 +1,4 @@
-//! The runs of released sandbox programs, from a file and from a link.
+//! Checks that released sandbox programs produce the same runs, whether loaded from a file or a link.
 
 use std::fs;
 
@@ -7,7 +7,8 @@ use lightcone::scenes::lesson::Outline;
 use crate::fixture::{lines, run_with, since, split, temporary, text};
 use crate::stored::open;
 
-/// A program by its name in a fixture: a file, a lesson's `program` block, or with `+mended` that lesson's last program.
+/// Loads a program's source from the fixture `name`. For a lesson file, returns its first `program` block, or
+/// its last program if `name` ends in `+mended`.
 fn program(release: &str, name: &str) -> String {
     let file = text(&format!("{release}/{}", name.trim_end_matches("+mended")));
     if name.ends_with("+mended") {

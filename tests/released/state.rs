@@ -1,8 +1,9 @@
-//! The state of a session as one line without wording, to compare what opens with what was stored.
+//! Summarises a session in one line that does not depend on UI strings, so that restored sessions can be
+//! compared with fixtures.
 
 use lightcone::app::{Model, RivalRun, View};
 
-/// Run, position, branches and view of a session.
+/// Returns a one-line summary of a session's run, position, branches and view.
 pub fn describe(model: &Model) -> String {
     let (spec, at, view) = (model.spec(), model.position(), &model.view);
     let mut parts = vec![

@@ -1,4 +1,5 @@
-//! What users stored: links, sessions, exported runs, progress, exercise texts and figures.
+//! Checks that data stored by users still loads: links, sessions, exported runs, progress, exercise solutions
+//! and figures.
 
 use lightcone::app::{self, Link, Model, Msg, Progress, judged, sketch};
 use lightcone::base::Duration;
@@ -8,10 +9,10 @@ use serde_json::Value;
 use crate::fixture::{assert_contains, lines, lines_since, run, since, split, text};
 use crate::state::describe;
 
-/// The releases that added to the acts of a tape or to the format of an exported run.
+/// The releases that added `Act` variants or extended the format of exported runs.
 const WITH_TAPE_AND_RUN: [&str; 4] = ["a3efe764", "a87a7fd8", "448f7403", "2acc4a78"];
 
-/// Opens a link that must open without a notice.
+/// Opens a link and asserts that no notice is shown.
 pub fn open(link: &str) -> Model {
     let model = Model::open(Link::parse(link).unwrap_or_else(|bad| panic!("{link}: {bad}")));
     assert!(model.notices.is_empty(), "{link}: {:?}", model.notices);
@@ -53,7 +54,8 @@ fn sessions_open_where_they_were_left() {
     check_sessions("a3efe764/sessions.txt", app::restore_first_release);
 }
 
-/// Restores each session of a fixture, and then goes back to the scene that was left in it, if there is one.
+/// Restores each session in a fixture and checks its state. If the session also saved a previously visited
+/// scene, switches to that scene and checks it too.
 fn check_sessions(fixture: &str, restore: fn(&str) -> Result<Model, app::BadSession>) {
     for line in lines(fixture) {
         let [session, states] = split(&line);

@@ -1,10 +1,11 @@
-//! A translation of every released string.
+//! Checks that a complete translation of each release's UI strings is still accepted.
 
 use std::fs;
 
 use crate::fixture::{path, run_with, since, temporary};
 
-/// An unknown name and changed placeholders are errors; strings that were added since are warnings.
+/// Unknown string keys and changed placeholders are errors. Strings added after the release only cause
+/// warnings.
 #[test]
 fn a_released_catalogue_lints_without_errors() {
     for release in since("9f2a4489") {

@@ -1,4 +1,4 @@
-//! The mutants of each challenge's solution that still pass. They are submitted only with `LIGHTCONE_ALL=1`.
+//! Mutation tests of each challenge's reference solution. They run only with `LIGHTCONE_ALL=1`.
 
 use lightcone::scenes::{RunSpec, sandbox};
 use lightcone_course::challenge;
@@ -10,7 +10,8 @@ fn passes(program: &str) -> bool {
     challenge::passes(&run, None).is_some()
 }
 
-/// Submits one mutant in every `stride`, and all that forget something on the disk.
+/// Submits one in every `stride` mutants, plus all that lose persisted state, and checks that the golden file
+/// explains each survivor.
 fn survivors_are_explained(workload: &str, stride: usize) {
     if !crate::size::is_all() {
         return;
@@ -37,5 +38,5 @@ macro_rules! with_strides {
         })*
     };
 }
-// Each survivor of `cas` costs half a minute.
+// Each surviving mutant of `cas` takes half a minute.
 with_strides!(once: 1, ids: 1, broadcast: 1, counter: 1, chat: 1, register: 1, cas: 7);

@@ -1,5 +1,5 @@
-//! The challenges' judge against correct and wrong programs: those of `tests/challenges`, and those beside this file, whose
-//! mistakes need a stress run.
+//! Tests the challenge judge with correct and buggy programs from `tests/challenges` and
+//! `tests/sweeps/challenges`. The bugs in the second folder only show in stress runs.
 //!
 //! `LIGHTCONE_ALL=1` submits every correct program in full, with ten seeds.
 
@@ -17,7 +17,8 @@ mod scripts;
 const BASIC: &str = "tests/challenges";
 const FURTHER: &str = "tests/sweeps/challenges";
 
-/// The name and run 1 of each program of a workload in a folder whose name begins so.
+/// Loads the workload's programs in `folder` whose file names start with `prefix`. Returns each program's
+/// path and first run.
 fn programs(folder: &str, workload: &Workload, prefix: &str) -> Vec<(String, RunSpec)> {
     let mut all = Vec::new();
     for file in std::fs::read_dir(format!("{folder}/{}", workload.name)).expect("a folder") {
@@ -33,7 +34,8 @@ fn programs(folder: &str, workload: &Workload, prefix: &str) -> Vec<(String, Run
     all
 }
 
-/// Run 1 of a program in which each old text, found once, is replaced.
+/// Applies `(old, new)` replacements to `program` and returns its first run. Each old string must occur
+/// exactly once.
 fn changed(program: &str, changes: &[(&str, &str)]) -> RunSpec {
     let text = changes.iter().fold(program.to_owned(), |text, (old, new)| {
         assert_eq!(text.matches(old).count(), 1, "{old}");
@@ -67,7 +69,7 @@ fn correct_programs_pass(workload: &Workload) {
             match challenge::submit(&base, None) {
                 Outcome::Passed(pass) if seed == 1 && name.starts_with(BASIC) => {
                     assert_eq!((pass.runs, pass.undecided), (workload.runs(), 0), "{name}");
-                    // The solution of `cas` reaches a limit of the sandbox in one stress run.
+                    // The `cas` solution hits a sandbox limit in one stress run.
                     assert!(pass.cut_short <= u64::from(workload.name == "cas"), "{name}: {}", pass.tried);
                 }
                 Outcome::Passed(_) => {}

@@ -1,7 +1,8 @@
-//! Mistakes of Raft that need several changes of leader in a set order, each in several programs: the stress runs of its kind
-//! find it, and the short story names its handler.
+//! Tests Raft bugs that only show after a specific sequence of leader changes. Each bug is planted in several
+//! implementations. The matching stress runs must find it, and the failure summary must mention the faulty
+//! handler.
 //!
-//! `LIGHTCONE_ALL=1` tries five more seeds, of which one may miss.
+//! `LIGHTCONE_ALL=1` tries five more seeds, of which one may miss the bug.
 
 use lightcone::base::Seed;
 use lightcone::scenes::{RunSpec, sandbox};
@@ -10,18 +11,20 @@ use lightcone::sim::Engine;
 use super::{changed, finish, stress_runs};
 use crate::size::is_all;
 
-/// The solution opens each term with an entry, and the paper's Raft does not.
+/// Two Raft implementations. The reference solution appends an entry at the start of each term; the paper's
+/// version does not.
 const SOLUTION: &str = include_str!("../../challenges/cas/right.txt");
 const PAPER: &str = include_str!("cas/right-figure-2.txt");
 
-/// The last failing one of the stress runs whose storm lasts so long. Trying the others would only cost time.
+/// Returns the last failing stress run that matches `is_meant` and injects faults for `storm_ms`. Other runs
+/// are skipped to save time.
 fn failing(base: &RunSpec, storm_ms: i64, is_meant: impl Fn(&RunSpec) -> bool) -> Option<Engine> {
     let mut runs: Vec<RunSpec> = stress_runs(base).collect();
     runs.retain(|run| run.settings().dials["workload.storm"] == storm_ms && is_meant(run));
     runs.iter().rev().map(finish).find(|ended| ended.halt().is_some())
 }
 
-/// The failing run with the default seed.
+/// Returns a stress run that fails with the default seed.
 fn found(base: &RunSpec, storm_ms: i64) -> Engine {
     let is_missed = |seed: &u64| {
         let mut other = base.clone();
@@ -33,7 +36,7 @@ fn found(base: &RunSpec, storm_ms: i64) -> Engine {
     failing(base, storm_ms, |_| true).expect("a stress run fails with the default seed")
 }
 
-/// Asserts that the short story has sentences with these words, in this order.
+/// Asserts that the run's short summary contains, in order, one sentence matching each group of substrings.
 fn assert_tells(ended: &Engine, sentences: &[&[&str]]) {
     let story = sandbox::story(ended, None);
     let short: Vec<&str> = story.short().map(|it| &*it.text).collect();
@@ -50,7 +53,8 @@ fn a_follower_forgets_its_vote() {
     let paper = changed(PAPER, &[(leader, "(self.leader, self.disk.voted_for) = (Some(from), None);")]);
     for (base, ask) in [(solution, "gets Ask"), (paper, "gets RequestVote")] {
         found(&base, 1_500);
-        // Late and doubled messages are told in any case, so a run without them is the harder test.
+        // The summary always mentions delayed and duplicated messages, so a run without them is the stricter
+        // test.
         let is_reliable = |run: &RunSpec| run.settings().assume.get("reliable") != Some(&false);
         let ended = failing(&base, 1_500, is_reliable).expect("a failure under cuts and restarts alone");
         let vote: &[&str] = &[ask, "It sends Vote"];
@@ -70,7 +74,7 @@ fn a_follower_keeps_the_entries_behind_a_conflict() {
     }
 }
 
-/// Each leader limits the report to its own log, so that no panic gives the mistake away.
+/// Each leader clamps the reported index to its own log length, so that the bug is not revealed by a panic.
 #[test]
 fn a_follower_reports_its_whole_log_as_matched() {
     let solution = [
