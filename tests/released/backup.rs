@@ -29,7 +29,7 @@ impl Store for Browser {
 }
 
 #[test]
-fn a_backup_restores_each_item_as_its_browser_stored_it() {
+fn backup_restores_each_local_storage_item() {
     for release in since("2acc4a78") {
         let file = text(&format!("{release}/page.hand-in.txt"));
         let stored: BTreeMap<String, String> =

@@ -17,7 +17,7 @@ fn commands_and_flags_work_with_their_exit_status() {
 /// These commands are only parsed: `serve` never returns, `pack` needs a built page, and `words` is slow on
 /// many lessons.
 #[test]
-fn the_flags_of_commands_that_are_not_run_are_accepted() {
+fn flags_of_serve_pack_and_words_still_parse() {
     for line in [lines("9f2a4489/serve.txt"), lines("448f7403/parsed-only.txt")].concat() {
         assert_eq!(lightcone::cli::check(["lightcone"].into_iter().chain(line.split(' '))), Ok(()), "{line}");
     }
@@ -35,7 +35,7 @@ fn scenes_and_presets_keep_their_hashes() {
 }
 
 #[test]
-fn a_choice_is_set_by_its_number_id_and_title() {
+fn choice_dial_accepts_number_id_or_title() {
     for line in lines_since("a87a7fd8", "choices.txt") {
         let [scene, dial, number, id, title] = split(&line);
         for value in BTreeSet::from([number, id, title]) {
@@ -51,7 +51,7 @@ pub fn dial_value(scene: &str, dial: &str, value: &str) -> String {
 }
 
 #[test]
-fn the_version_names_the_packages_version_and_the_last_release() {
+fn version_flag_prints_package_version_and_latest_release() {
     let manual = std::fs::read_to_string("docs/compatibility.md").expect("the manual");
     let last = |row: &str| {
         manual.lines().find(|line| line.starts_with(row))?.rsplit(['|', ' ', '`']).find(|it| !it.is_empty())

@@ -17,7 +17,7 @@ fn former_titles_of_choices_are_accepted() {
 }
 
 #[test]
-fn a_link_whose_run_has_changed_says_so() {
+fn link_warns_when_its_run_has_changed() {
     for link in lines("a3efe764/changed-links.txt") {
         assert_eq!(Model::open(Link::parse(&link).expect("it opens")).notices.len(), 1, "{link}");
         let output = run(&format!("run --link {link} --json"));
@@ -27,7 +27,7 @@ fn a_link_whose_run_has_changed_says_so() {
 }
 
 #[test]
-fn a_link_whose_run_is_the_same_has_no_such_field() {
+fn json_omits_link_differs_when_the_run_is_unchanged() {
     for line in lines("a3efe764/links.txt") {
         let [link, _] = split(&line);
         assert_eq!(run(&format!("run --link {link} --json")).json().get("link_differs"), None, "{link}");
@@ -35,14 +35,14 @@ fn a_link_whose_run_is_the_same_has_no_such_field() {
 }
 
 #[test]
-fn a_run_that_ends_before_the_turn_of_its_link_differs() {
+fn link_position_past_the_end_is_reported_as_a_changed_run() {
     let mut link = Model::new(lightcone::scenes::find("crossed-letters").expect("a scene")).link();
     link.position.turn = 1_000;
     assert_eq!(run(&format!("run --link {} --json", link.write())).json()["link_differs"], true);
 }
 
 #[test]
-fn right_predictions_become_right_answers_of_steps_that_ask() {
+fn correct_predictions_migrate_to_correct_answers() {
     let steps = lines("a87a7fd8/steps.txt");
     let mut carried = 0;
     for line in lines("a3efe764/progress.txt") {
@@ -62,7 +62,7 @@ fn right_predictions_become_right_answers_of_steps_that_ask() {
 }
 
 #[test]
-fn wrong_predictions_are_missed_and_newer_answers_stay() {
+fn migration_marks_wrong_predictions_as_missed_and_keeps_newer_answers() {
     let carry = |now: &str, stored: &str| {
         let mut progress = Progress::default();
         progress.read("thruster", now);

@@ -92,24 +92,24 @@ fn problems_of_later_kinds_and_sets_keep_their_points() {
 }
 
 #[test]
-fn the_moves_of_every_puzzle_keep_their_point() {
+fn released_puzzle_solutions_keep_their_points() {
     check_grades("9f7210a0", "puzzles", None);
 }
 
 #[test]
-fn each_round_of_every_single_puzzle_keeps_its_point() {
+fn released_puzzle_rounds_keep_their_points() {
     check_grades("2acc4a78", "rounds", None);
 }
 
 #[test]
-fn a_hand_in_of_the_page_keeps_its_grades_in_a_teachers_course() {
+fn browser_hand_in_keeps_its_grades_in_a_custom_course() {
     for release in since("9f2a4489") {
         check_grades(release, "page", Some("course"));
     }
 }
 
 #[test]
-fn a_hand_in_keeps_every_line_when_it_is_written_again() {
+fn hand_in_round_trip_preserves_every_line() {
     for release in since("448f7403") {
         let released = text(&format!("{release}/page.hand-in.txt"));
         let written = HandIn::read(&released).expect("a hand-in").write();

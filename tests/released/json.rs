@@ -13,7 +13,7 @@ const MAPS: [&str; 4] = ["assume", "dials", "fields", "vector"];
 type Shape = BTreeMap<String, BTreeSet<&'static str>>;
 
 #[test]
-fn fields_are_still_there_with_their_types() {
+fn released_fields_keep_their_names_and_types() {
     let mut outputs = BTreeMap::new();
     for release in since("a87a7fd8") {
         check_fields(&text(&format!("{release}/json.txt")), &mut outputs);

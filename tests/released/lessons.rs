@@ -47,7 +47,7 @@ pub fn edition(release: &str, id: &str) -> &'static StagedLesson {
 
 /// An unrecognised address parses as `Route::Link`, and is only rejected when opened.
 #[test]
-fn addresses_are_known_and_keep_all_their_parts() {
+fn released_addresses_are_recognised_and_round_trip() {
     for address in lines_since("448f7403", "addresses.txt") {
         let route = Route::parse(&address, &|_| None);
         assert!(!matches!(route, Route::Link(_)), "{address} is unknown");
@@ -56,7 +56,7 @@ fn addresses_are_known_and_keep_all_their_parts() {
 }
 
 #[test]
-fn a_number_leads_to_the_same_kind_of_step_or_near_a_deleted_one() {
+fn released_step_number_resolves_to_the_same_kind_or_a_nearby_step() {
     let (steps, mut kept) = (lines("a87a7fd8/steps.txt"), 0);
     for line in &steps {
         let [address, released] = split(line);
@@ -102,7 +102,7 @@ fn task(step: &Step) -> String {
 }
 
 #[test]
-fn an_id_leads_to_a_step_and_a_step_that_keeps_its_id_keeps_its_task() {
+fn released_step_ids_resolve_and_keep_their_tasks() {
     let mut broken = Vec::new();
     for line in lines_since("9f2a4489", "steps.txt") {
         let [address, released] = split(&line);
@@ -122,7 +122,7 @@ fn an_id_leads_to_a_step_and_a_step_that_keeps_its_id_keeps_its_task() {
 }
 
 #[test]
-fn released_lesson_files_are_read_with_their_steps() {
+fn released_lesson_files_parse_to_the_same_steps() {
     for release in since("9f2a4489") {
         let mut steps = BTreeMap::<String, Vec<String>>::new();
         for line in lines(&format!("{release}/steps.txt")) {

@@ -9,7 +9,7 @@ use crate::fixture::{lines_since, split};
 
 /// The playground rejects a link whose run has changed, or whose settings its switches cannot represent.
 #[test]
-fn links_open_in_the_playground_with_their_switches_and_order() {
+fn playground_links_restore_their_switches_and_selected_order() {
     for line in lines_since("d223fa9d", "play-links.txt") {
         let [address, order, hash] = split(&line);
         let Route::Play(PlayRoute { run: Some(run), .. }) = Route::parse(address, &|_| None) else {
@@ -31,7 +31,7 @@ fn dares_keep_their_ids() {
 }
 
 #[test]
-fn the_day_gives_each_choice_of_defences_its_score() {
+fn day_scores_are_unchanged_for_each_choice_of_defences() {
     for line in lines_since("9f7210a0", "days.txt") {
         let [address, chosen] = split(&line);
         let Route::Play(PlayRoute { run: Some(stored), .. }) = Route::parse(address, &|_| None) else {

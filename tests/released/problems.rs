@@ -14,7 +14,7 @@ use crate::fixture::{assert_contains, lines, lines_since, path, run, split, text
 use crate::lessons::edition;
 
 #[test]
-fn an_address_keeps_its_problem_and_key() {
+fn address_generates_the_same_problem_and_answer_key() {
     for line in lines_since("d223fa9d", "problems.txt") {
         let [address, released] = split(&line);
         let Route::Practice(Some(problem)) = Route::parse(address, &|_| None) else {
@@ -35,7 +35,7 @@ fn learner(kind: &str, text: &str) -> Learner {
 }
 
 #[test]
-fn a_name_a_number_and_a_variant_keep_their_problems() {
+fn name_student_number_and_variant_generate_the_same_problems() {
     for line in lines_since("d223fa9d", "personal-problems.txt") {
         let [address, released, kind, text] = split(&line);
         let (id, step) = address.split_once('/').expect("a lesson and a step");
@@ -83,7 +83,7 @@ fn printed(exam: &RoomExam) -> Vec<String> {
 }
 
 #[test]
-fn the_file_of_an_exam_for_the_room_keeps_its_problems_points_and_keys() {
+fn printed_exam_file_keeps_its_problems_points_and_answer_keys() {
     let exam = RoomExam::read(&text("2acc4a78/room.exam.txt")).expect("an exam");
     assert_eq!(exam.title, "Final: größer");
     assert_eq!(printed(&exam), lines("2acc4a78/room-problems.txt"));

@@ -31,7 +31,7 @@ fn won(fragment: &str) -> Game {
 }
 
 #[test]
-fn a_win_keeps_its_star_and_a_cure_its_number_and_the_moves_that_break_it() {
+fn released_games_keep_their_stars_fix_numbers_and_outcomes() {
     for line in lines_since("9f7210a0", "games.txt") {
         let [fragment, released] = split(&line);
         let game = won(fragment);
@@ -47,7 +47,7 @@ fn a_win_keeps_its_star_and_a_cure_its_number_and_the_moves_that_break_it() {
 }
 
 #[test]
-fn a_fix_opens_with_its_slots_or_its_program() {
+fn fix_link_restores_its_chosen_options_or_program() {
     for line in lines_since("2acc4a78", "fixes.txt") {
         let [fragment, released] = split(&line);
         let game = won(fragment);
@@ -67,7 +67,7 @@ fn a_fix_opens_with_its_slots_or_its_program() {
 }
 
 #[test]
-fn a_game_of_free_play_opens_with_all_its_moves() {
+fn free_play_link_restores_all_moves() {
     for fragment in lines_since("9f7210a0", "free-play.txt") {
         let released = address(&fragment);
         let free = FreePlay::read(&released.game).expect("a run");
@@ -77,7 +77,7 @@ fn a_game_of_free_play_opens_with_all_its_moves() {
 }
 
 #[test]
-fn a_search_of_all_orders_keeps_its_budgets_and_its_status() {
+fn exhaustive_search_keeps_its_budget_syntax_and_exit_status() {
     for line in lines_since("9f7210a0", "orders.txt") {
         let [status, program, budget] = split(&line);
         let output = run_with(["search", "--program", program, "--orders", "--moves", budget]);

@@ -27,7 +27,7 @@ fn handed_in_again(stored: &Progress) -> String {
 }
 
 #[test]
-fn each_released_step_that_is_gone_is_listed_with_a_step_that_exists() {
+fn every_removed_step_redirects_to_an_existing_step() {
     let listed: Vec<_> = retired::steps().chain(retired::moves()).collect();
     for (from, to) in &listed {
         let is_retired_there = from.0 != to.0 && retired::steps().any(|(gone, _)| gone == *to);
@@ -46,7 +46,7 @@ fn each_released_step_that_is_gone_is_listed_with_a_step_that_exists() {
 }
 
 #[test]
-fn the_id_and_the_number_of_a_moved_step_lead_to_its_new_lesson() {
+fn moved_step_redirects_to_its_new_lesson_by_id_or_number() {
     for name in ["crash", "5"] {
         let Route::Lesson(mut route) = Route::parse(&format!("#clock-sync/{name}/show"), &|_| None) else {
             panic!("a lesson");
@@ -61,7 +61,7 @@ fn the_id_and_the_number_of_a_moved_step_lead_to_its_new_lesson() {
 }
 
 #[test]
-fn opening_the_lessons_loses_no_line_of_a_hand_in() {
+fn opening_current_lessons_preserves_released_hand_in_answers() {
     for (release, opened) in &*OPENED {
         let before = whole_course(release);
         let after = HandIn::read(&handed_in_again(opened)).expect("a hand-in").progress;
@@ -76,7 +76,7 @@ fn opening_the_lessons_loses_no_line_of_a_hand_in() {
 }
 
 #[test]
-fn released_work_earns_its_point_where_its_step_is_now_or_is_named_as_retired() {
+fn released_work_earns_its_points_or_is_reported_as_retired() {
     let mut book = Gradebook::default();
     for (release, opened) in &*OPENED {
         book.add("again".to_owned(), Ok(handed_in_again(opened)));

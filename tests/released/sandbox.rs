@@ -36,7 +36,7 @@ fn programs_keep_their_hashes() {
 }
 
 #[test]
-fn links_open_with_their_program_and_repeat_their_hash() {
+fn links_restore_their_program_and_reproduce_their_hash() {
     for release in since("9f2a4489") {
         for line in lines(&format!("{release}/program-links.txt")) {
             let [hash, name, link] = split(&line);

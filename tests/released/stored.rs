@@ -20,7 +20,7 @@ pub fn open(link: &str) -> Model {
 }
 
 #[test]
-fn golden_links_repeat_their_hash() {
+fn golden_links_reproduce_their_hash() {
     for line in lines_since("a3efe764", "golden-links.txt") {
         let [hash, link] = split(&line);
         assert_eq!(open(link).trace().hash().to_string(), hash, "{link}");
@@ -36,7 +36,7 @@ fn links_open_with_their_settings_tape_and_view() {
 }
 
 #[test]
-fn every_act_on_the_tape_of_a_link_keeps_its_meaning() {
+fn acts_in_released_links_decode_unchanged() {
     for release in WITH_TAPE_AND_RUN {
         let lines = lines(&format!("{release}/tape.txt"));
         let now = run(&format!("run --link {} --turns 0 --json", lines[0])).json();
@@ -74,7 +74,7 @@ fn check_sessions(fixture: &str, restore: fn(&str) -> Result<Model, app::BadSess
 }
 
 #[test]
-fn an_exported_run_is_read_back_whole() {
+fn exported_run_imports_without_loss() {
     for release in WITH_TAPE_AND_RUN {
         let stored: Value = serde_json::from_str(&text(&format!("{release}/run.json"))).expect("JSON");
         let read = run(&format!("import @{release}/run.json --run OUT")).json();
@@ -94,7 +94,7 @@ fn progress_keeps_the_step_and_the_answers() {
 }
 
 #[test]
-fn exercise_texts_open_and_still_solve_their_exercise() {
+fn released_exercise_solutions_load_and_still_pass() {
     for line in lines("a87a7fd8/exercise-links.txt") {
         let [file, link] = split(&line);
         let id = file.trim_start_matches("exercises/").trim_end_matches(".txt");

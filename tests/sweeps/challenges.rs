@@ -109,7 +109,7 @@ macro_rules! for_each_workload {
 for_each_workload!(once ids broadcast counter chat register cas);
 
 #[test]
-fn the_basic_mistakes_fail_with_other_seeds() {
+fn basic_bugs_are_caught_with_other_seeds() {
     let (workloads, seeds) = if is_all() { (&WORKLOADS[..], 2..12) } else { (&WORKLOADS[..1], 2..3) };
     for (name, mut base) in workloads.iter().flat_map(|workload| programs(BASIC, workload, "wrong")) {
         for seed in seeds.clone() {

@@ -47,7 +47,7 @@ fn assert_tells(ended: &Engine, sentences: &[&[&str]]) {
 }
 
 #[test]
-fn a_follower_forgets_its_vote() {
+fn detects_follower_that_forgets_its_vote() {
     let leader = "self.leader = Some(from);";
     let solution = changed(SOLUTION, &[(leader, "(self.leader, self.disk.voted) = (Some(from), None);")]);
     let paper = changed(PAPER, &[(leader, "(self.leader, self.disk.voted_for) = (Some(from), None);")]);
@@ -63,7 +63,7 @@ fn a_follower_forgets_its_vote() {
 }
 
 #[test]
-fn a_follower_keeps_the_entries_behind_a_conflict() {
+fn detects_follower_that_keeps_entries_after_a_conflict() {
     let solution = (
         "self.disk.log.truncate(place);",
         "if place < self.disk.log.len() { self.disk.log[place] = line; continue; }",
@@ -76,7 +76,7 @@ fn a_follower_keeps_the_entries_behind_a_conflict() {
 
 /// Each leader clamps the reported index to its own log length, so that the bug is not revealed by a panic.
 #[test]
-fn a_follower_reports_its_whole_log_as_matched() {
+fn detects_follower_that_reports_its_whole_log_as_matched() {
     let solution = [
         ("self.disk.log.push((term, None));", ""),
         ("ok: true, length }", "ok: true, length: self.disk.log.len() }"),
