@@ -1,4 +1,4 @@
-//! The instrument `logs`: replicated logs, a row for each server and a column for each index.
+//! The `logs` instrument. It shows replicated logs, with a row for each server and a column for each index.
 
 pub(super) mod given;
 mod grid;
@@ -59,7 +59,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     })
 }
 
-/// A server's entries from a place on, in words.
+/// Formats a server's log entries from index `first` onwards.
 fn log(server: &Server<'_>, first: usize) -> String {
     let entries = server.log.iter().filter(|(place, _)| *place >= first).map(|(_, entry)| entry);
     if server.has_terms {
@@ -98,7 +98,7 @@ fn twin(cluster: &Cluster<'_>, input: &Input<'_>) -> Twin {
     let mut twin =
         Twin { head: head.map(str::to_owned).into(), rows: cluster.servers.iter().map(row).collect() };
     if cluster.servers.iter().all(|server| !server.has_terms) {
-        // A program's list has no use for Raft's columns.
+        // For a plain list, remove the empty Raft-specific columns.
         for column in (0..head.len()).rev() {
             if twin.rows.iter().all(|row| row[column].is_empty()) && column > 1 {
                 twin.rows.iter_mut().chain([&mut twin.head]).for_each(|row| _ = row.remove(column));

@@ -1,4 +1,4 @@
-//! Chooses the operations that are shown, and finds the gap that rules out every order.
+//! Chooses the operations to show, and finds the interval that rules out every linearization.
 
 use lightcone_analysis::history::{Action, History, Level, Operation, Value};
 use lightcone_engine::base::{NodeId, Sort};
@@ -8,57 +8,61 @@ use crate::instruments::Input;
 use crate::operations::{Clash, Operations};
 use crate::view::View;
 
-/// The distance between two neighbouring calls or answers, in the units of a point's position.
+/// Distance between two consecutive calls or replies, in the position units of the history axis.
 pub(super) const SLOT: i64 = 100;
-/// An excerpt grows to so many operations, on a phone to half as many, and to so many clients and keys.
+/// Maximum number of operations to which an excerpt is extended, halved on a phone. `MAX_CLIENTS` and
+/// `MAX_KEYS` also limit it.
 const MAX_BARS: usize = 10;
 const MAX_CLIENTS: usize = 4;
 const MAX_KEYS: usize = 2;
-/// So many operations of a witness are shown, the latest ones.
+/// Maximum number of operations shown from the checker's counterexample. The latest are kept.
 const MAX_BLAMED: usize = 6;
 
-/// An operation on show.
+/// A displayed operation, drawn as a bar from its call to its reply.
 pub(super) struct Bar {
     pub(super) client: NodeId,
-    /// Its place in [`Excerpt::keys`].
+    /// The index of the operation's key in [`Excerpt::keys`].
     pub(super) key: usize,
-    /// `None` for a read without an answer, which has no point.
+    /// What the operation does. `None` for an unanswered read, which has no linearization point.
     pub(super) action: Option<Action>,
-    /// The instant of its call in the history, which names its handle.
+    /// The logical time of the call in the history, which also identifies the bar's drag handle.
     pub(super) call: u32,
-    /// The positions of its call, its answer and its point.
+    /// The axis position of the call. `to` and `point` are the positions of the reply and the linearization
+    /// point.
     pub(super) from: i64,
     pub(super) to: Option<i64>,
     pub(super) point: i64,
-    /// Its place in the checker's order, if there is one and it is needed there.
+    /// The operation's index in the linearization found by the checker, or `None` if there is none or it
+    /// omits the operation.
     pub(super) rank: Option<u32>,
     pub(super) transaction: Option<u32>,
-    /// Whether it belongs to the checker's witness.
+    /// Whether the operation is part of the checker's counterexample.
     pub(super) is_blamed: bool,
 }
 
-/// The write of `new` must take effect by `from`, and after `to` if `old` is to be read there.
+/// An interval that rules out linearizability: the write of `new` must take effect by `from`, but also after
+/// `to`, where `old` is still read.
 pub(super) struct Gap {
     pub(super) from: i64,
     pub(super) to: i64,
     pub(super) new: Value,
     pub(super) old: Value,
-    /// Whether the bound at `from` is the answer to a read, and not to the write itself.
+    /// Whether the bound `from` comes from a read's reply, rather than from the write's own reply.
     pub(super) is_read: bool,
 }
 
-/// Some operations of a history, in the order of their calls.
+/// The displayed subset of a history's operations, in call order.
 pub(super) struct Excerpt<'a> {
     pub(super) history: &'a History,
     pub(super) bars: Vec<Bar>,
     pub(super) keys: Vec<&'a str>,
-    /// The position of the right edge.
+    /// The axis position of the excerpt's right edge.
     pub(super) end: i64,
-    /// For each key the writes that are not shown, and may precede what is.
+    /// For each key, the omitted writes that may precede the displayed operations.
     pub(super) hidden: Vec<Vec<Action>>,
-    /// Whether operations of the step's window were left out for lack of room.
+    /// Whether some operations in the visible time range were omitted for lack of space.
     pub(super) is_cut_short: bool,
-    /// What a register holds at first.
+    /// The initial value of each register.
     pub(super) initial: &'a str,
     pub(super) is_refuted: bool,
     pub(super) gap: Option<Gap>,
@@ -116,13 +120,14 @@ impl<'a> Excerpt<'a> {
         }
     }
 
-    /// The first and the last position of a bar's point.
+    /// Returns the minimum and maximum positions of a bar's linearization point.
     pub(super) fn range(&self, bar: &Bar) -> (i64, i64) {
         (bar.from + 1, bar.to.unwrap_or(self.end) - 1)
     }
 }
 
-/// The interval in which the register would need two values: the new one is confirmed, and the old one is yet to be read.
+/// Finds the interval in which the register would need two values at once: the new value is already
+/// confirmed, but the old one is read later.
 fn gap(operations: &Operations, clash: &Clash, position: &dyn Fn(u32) -> Option<i64>) -> Option<Gap> {
     let [old, new] = operations.both(clash)?;
     let (answer, first) = if new.is_whole { new.from? } else { new.to };
@@ -135,7 +140,8 @@ fn gap(operations: &Operations, clash: &Clash, position: &dyn Fn(u32) -> Option<
     })
 }
 
-/// A simulated register begins at 0, which a history knows only once somebody has read it.
+/// Returns the registers' initial value. A simulated register starts at 0, but the history knows this only
+/// once a client has read it.
 fn initial<'a>(input: &Input<'_>, history: &'a History) -> &'a str {
     let mut found = history.operations().iter().filter_map(|it| it.action.found());
     let is_unread = !input.trace().is_of_log() && found.all(|it| !matches!(history.text(it), "" | "0"));
@@ -148,7 +154,10 @@ fn is_in_window(input: &Input<'_>, history: &History, call: u32, answer: Option<
     at(call) <= window.to && answer.is_none_or(|answer| window.from <= at(answer))
 }
 
-/// The operations of the window, ascending. Of too many, the neighbours of the selected one, else of the witness, else the last.
+/// Returns the ascending indices of the operations to show, and whether any in the window were omitted.
+///
+/// If there are too many, keeps those near the selected operation, or else near the counterexample, or else
+/// the last ones.
 fn choose(input: &Input<'_>, operations: &Operations, blamed: &[usize]) -> (Vec<usize>, bool) {
     let (history, all) = (&operations.history, operations.history.operations());
     let mut near: Vec<usize> =
@@ -170,7 +179,8 @@ fn choose(input: &Input<'_>, operations: &Operations, blamed: &[usize]) -> (Vec<
     if history.keys().len() > MAX_KEYS {
         near.retain(|&it| all[it].key == all[anchor].key);
     }
-    // A stretch of the checker's order can be explained by itself, which a stretch of the calls cannot.
+    // A slice of the checker's linearization is self-consistent, whereas a slice of the call order may not
+    // be.
     let has_order = operations.places.iter().any(Option::is_some);
     let place = |it: usize| match operations.places[it] {
         Some((rank, _)) => rank as usize,
@@ -200,14 +210,15 @@ fn choose(input: &Input<'_>, operations: &Operations, blamed: &[usize]) -> (Vec<
     (chosen, is_cut_short)
 }
 
-/// The last write that a read can have its value from.
+/// Returns the index of the last write from which operation `read` could have got its value.
 fn source(all: &[Operation], read: usize) -> Option<usize> {
     let Operation { key, action, answer, .. } = all[read];
     let (found, answer) = (action.found()?, answer?);
     all.iter().rposition(|it| it.key == key && it.call < answer && it.action.stored() == Some(found))
 }
 
-/// The reads that their clients still wait for, each with the instant of its call. A history leaves them out.
+/// Returns the call time, client and key of each read that is still waiting for a reply. A `History` omits
+/// such reads.
 fn pending_reads<'a>(input: &Input<'a>, history: &History) -> Vec<(u32, NodeId, &'a str)> {
     let (mut seen, mut pending) = (Vec::new(), Vec::new());
     for note in input.source.trace.notes().rev().filter(|note| note.kind.is_operation()).take(MAX_BARS) {

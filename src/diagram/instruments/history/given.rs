@@ -1,4 +1,5 @@
-//! The bars of a problem's history. They have no points, which would give the order away.
+//! Draws the operation history of a practice problem. The bars have no linearization points, which would
+//! reveal the answer.
 
 use lightcone_analysis::practice::{Operation, has_times};
 use lightcone_words::say;
@@ -10,7 +11,8 @@ use crate::instruments::{PartLook, Rect, Sheet};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::{Colour, Tone};
 
-/// Draws a history, with a part for each operation. In less than [`Sheet::WIDE`], or if bars would be too short, time runs down.
+/// Draws a history with one tappable part per operation. Time runs downwards if the width is below
+/// [`Sheet::WIDE`] or the bars would be too short.
 pub fn given_history(
     lanes: &[String],
     all: &[Operation],

@@ -1,4 +1,5 @@
-//! Lays out and draws the bars, their points, the registers and the gap.
+//! Draws the operation bars, their linearization points, the register values and any interval that rules out
+//! linearizability.
 
 use lightcone_analysis::history::{Action, History};
 use lightcone_engine::base::{NodeId, Sort};
@@ -20,14 +21,14 @@ struct Painter<'a> {
     replay: &'a Replay,
     pen: Pen,
     is_narrow: bool,
-    /// The pixel of each call and answer, after that of the left edge and before that of the right one.
+    /// The x coordinates of the left edge, of each call and reply, and of the right edge.
     knots: Vec<f64>,
-    /// The client of each row, and the row of each bar. The registers' rows follow.
+    /// The client of each row; `row_of` maps each bar to its row. The registers are drawn below these rows.
     rows: Vec<NodeId>,
     row_of: Vec<usize>,
     top: f64,
     pitch: f64,
-    /// The height of a bar.
+    /// The height of an operation's bar, in pixels.
     thick: f64,
 }
 
@@ -49,7 +50,8 @@ pub(super) fn paint(input: &Input<'_>, excerpt: &Excerpt<'_>, replay: &Replay) -
     (painter.pen, handles)
 }
 
-/// A row for each client, and a further one where it goes on after an operation without an answer.
+/// Returns the client of each row and the row of each bar. A client gets an extra row if it continues after
+/// an unanswered operation.
 fn rows(bars: &[Bar]) -> (Vec<NodeId>, Vec<usize>) {
     let mut order: Vec<usize> = (0..bars.len()).collect();
     order.order_by_key(|&it| (bars[it].client, it));
@@ -63,7 +65,8 @@ fn rows(bars: &[Bar]) -> (Vec<NodeId>, Vec<usize>) {
     (rows, row_of)
 }
 
-/// Equal steps, but a short bar gets room for its label and the two margins get little.
+/// Computes the x coordinates of the calls and replies. They are evenly spaced, except that short bars are
+/// widened for their labels and the margins are narrow.
 fn knots(excerpt: &Excerpt<'_>, left: f64, right: f64) -> Vec<f64> {
     let weight = |slot: i64| {
         let is_bar = |bar: &Bar| bar.from == slot * SLOT && bar.to.unwrap_or(excerpt.end) == bar.from + SLOT;
@@ -83,7 +86,7 @@ fn knots(excerpt: &Excerpt<'_>, left: f64, right: f64) -> Vec<f64> {
     sums.iter().map(|part| left + (right - left) * part / sum).collect()
 }
 
-/// The colour of a value, which for a number is that of the lanes' chips.
+/// Returns the colour of a register value. Numbers use the same colours as the message chips on the lanes.
 pub(super) fn tone(value: Option<&str>) -> Tone {
     let of =
         |text: &str| text.parse().unwrap_or_else(|_| text.bytes().fold(0, |sum, it| sum ^ u32::from(it)));
@@ -116,7 +119,7 @@ impl Painter<'_> {
         tone(value.map(|value| self.excerpt.history.text(value)))
     }
 
-    /// Whether its call breaks a claim of the scene, as one that gets no answer may.
+    /// Returns whether an operation is unanswered and its call violates one of the scene's claims.
     fn has_failed(&self, bar: &Bar) -> bool {
         let call = self.excerpt.history.moment(bar.call).and_then(|moment| moment.event);
         bar.to.is_none()
@@ -149,7 +152,8 @@ impl Painter<'_> {
         }
     }
 
-    /// Above the bars: why no order exists, or that this one works.
+    /// Draws the verdict above the bars: either why no valid ordering exists, or that the current one is
+    /// valid.
     fn verdict(&mut self) {
         let (excerpt, font) = (self.excerpt, if self.is_narrow { Font::Badge } else { Font::Alarm });
         let middle = Point::new(self.x(0).midpoint(self.x(excerpt.end)), self.top / 2.0);
@@ -261,7 +265,7 @@ impl Painter<'_> {
                 let (tone, rect) =
                     (tone(value.as_deref()), Rect::new(left, y - self.thick / 2.0, right - left, self.thick));
                 self.pen.rect(rect, 0.0, Style::fill(tone.filling()).edged(tone, 1.5));
-                // The value stands in the widest stretch between the points' lines.
+                // Draw the value in the widest gap between the vertical lines.
                 let points =
                     self.replay.order.iter().map(|&it| &self.excerpt.bars[it]).filter(|it| it.key >= key);
                 let marks = points.map(|it| self.x(it.point)).filter(|x| left < *x && *x < right);
@@ -278,7 +282,8 @@ impl Painter<'_> {
         }
     }
 
-    /// The points with their lines down to the registers, and a mark there for each read.
+    /// Draws the linearization points, their lines to the registers and a marker for each read. Returns the
+    /// points' drag handles.
     fn points(&mut self) -> Vec<Handle> {
         let (bars, radius) = (&self.excerpt.bars, self.radius());
         let mut said: Vec<Rect> = Vec::new();
@@ -343,7 +348,8 @@ impl Painter<'_> {
         }
     }
 
-    /// A label stands in its bar on the wider side of the point, or above the bar.
+    /// Draws each operation's label inside its bar, on the wider side of the linearization point, or above
+    /// the bar if it does not fit.
     fn labels(&mut self) {
         self.pen.class("operation");
         let (width, radius) = (self.input.view.width, self.radius());
@@ -358,7 +364,7 @@ impl Painter<'_> {
             if let Some((text, font)) = ways.find(|(text, font)| font.width(text) + 2.0 <= before.max(after))
             {
                 let (x, anchor) = if before < after { (right, Anchor::End) } else { (left, Anchor::Start) };
-                // The lines of other points pass behind it.
+                // Mask the lines of other points behind the label.
                 let (size, y) = ((font.width(text), font.size() + 2.0), rect.middle().y);
                 let ground = Rect::around(Point::new(anchor.start(x, size.0) + size.0 / 2.0, y), size);
                 self.pen.pale(ground, 0.0, self.tone(bar));

@@ -1,4 +1,4 @@
-//! Places the points, and replays the registers in their order.
+//! Positions the linearization points, and replays the operations in that order.
 
 use lightcone_analysis::history::Action;
 use lightcone_engine::base::Sort;
@@ -6,12 +6,14 @@ use lightcone_engine::base::Sort;
 use super::excerpt::{Bar, Excerpt, SLOT};
 use crate::instruments::Input;
 
-/// The name of a bar's handle. Its value is the distance from the call, which stays when other bars come and go.
+/// Returns the name of a bar's drag handle. The handle's value is an offset from the call, so it stays valid
+/// when other bars appear or disappear.
 pub(super) fn handle_name(bar: &Bar) -> String {
     format!("point-{}", bar.call)
 }
 
-/// Puts each point where the learner left it. The others begin in an order that works, unless that answers a question.
+/// Positions each linearization point where the learner dragged it. Unmoved points start in a valid order,
+/// unless that would answer an open question.
 pub(super) fn place(excerpt: &mut Excerpt<'_>, input: &Input<'_>) {
     guess(excerpt);
     let has_order = excerpt.bars.iter().any(|bar| bar.rank.is_some());
@@ -26,7 +28,8 @@ pub(super) fn place(excerpt: &mut Excerpt<'_>, input: &Input<'_>) {
     }
 }
 
-/// A point stands near the end of its bar, clear of the label; that of a write just before the first read of its value.
+/// Sets default linearization points near the end of each bar, clear of its label. A write's point goes just
+/// before the first read of its value.
 fn guess(excerpt: &mut Excerpt<'_>) {
     for bar in &mut excerpt.bars {
         bar.point = bar.to.unwrap_or(excerpt.end) - SLOT / 5;
@@ -40,7 +43,8 @@ fn guess(excerpt: &mut Excerpt<'_>) {
     }
 }
 
-/// Each point stands midway between the earliest and the latest position that the checker's order leaves it.
+/// Puts each linearization point midway between the earliest and latest positions that the checker's ordering
+/// allows.
 fn follow_checker(excerpt: &mut Excerpt<'_>) {
     let mut order: Vec<usize> =
         (0..excerpt.bars.len()).filter(|&it| excerpt.bars[it].action.is_some()).collect();
@@ -61,15 +65,16 @@ fn follow_checker(excerpt: &mut Excerpt<'_>) {
     }
 }
 
-/// What the registers hold if the operations take effect at their points. A value is `None` while it is unknown.
+/// The register values that result if each operation takes effect at its linearization point. Unknown values
+/// are `None`.
 pub(super) struct Replay {
-    /// The bars that have a point, in its order.
+    /// The indices of the bars that have a linearization point, sorted by that point.
     pub(super) order: Vec<usize>,
-    /// What each bar's register holds just before its point.
+    /// For each bar, the value of its register just before its linearization point.
     pub(super) found: Vec<Option<String>>,
-    /// Whether that contradicts the bar's answer.
+    /// For each bar, whether its reply contradicts the replayed register value.
     pub(super) is_wrong: Vec<bool>,
-    /// For each key its values, each from a position on.
+    /// For each key, its successive values as `(start position, value)` pairs.
     pub(super) values: Vec<Vec<(i64, Option<String>)>>,
 }
 
@@ -86,7 +91,8 @@ impl Replay {
         for &nth in &order {
             let bar = &bars[nth];
             let (Some(action), Some((_, held))) = (bar.action, values[bar.key].last_mut()) else { continue };
-            // An unknown value is whatever is read first, if a write outside the excerpt can have left it.
+            // Take an unknown value to be whatever is read first, if a write outside the excerpt could have
+            // stored it.
             let is_left = |value: &_| {
                 let leaves = |it: &Action| it.stored().is_none_or(|stored| stored == *value);
                 *value == initial || excerpt.hidden[bar.key].iter().any(leaves)
@@ -99,7 +105,7 @@ impl Replay {
                 Action::Refused(value) => held.as_deref() != Some(history.text(value)),
                 Action::Write(_) | Action::Append(_) => true,
             };
-            // A compare-and-set without an answer may have failed.
+            // An unanswered compare-and-set may have failed.
             is_wrong[nth] = !is_met && bar.to.is_some();
             found[nth].clone_from(held);
             let next = match action {

@@ -1,4 +1,5 @@
-//! The logs of a problem: only the terms of their entries. A chosen server has a crown, and a chosen entry is solid.
+//! Draws the logs of a practice problem, showing only each entry's term. A selected server gets a crown, and
+//! a selected entry is filled.
 
 use lightcone_analysis::practice::log_part;
 use lightcone_words::say;
@@ -11,10 +12,10 @@ use crate::shape::{Anchor, Font, Point, Style};
 use crate::stage::icons;
 use crate::theme::{Colour, Tone};
 
-/// The height of the row of indices, in pixels.
+/// Height of the heading row with the log indices, in pixels.
 const HEADINGS: f64 = 30.0;
 
-/// Draws logs, with a [`log_part`] for each server and each entry.
+/// Draws replicated logs, with a tappable part for each server and each entry, numbered by [`log_part`].
 pub fn given_logs(
     names: &[String],
     logs: &[Vec<u32>],

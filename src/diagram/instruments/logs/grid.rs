@@ -1,4 +1,4 @@
-//! Where the rows, the columns and the arcs of `logs` lie.
+//! The geometry of the `logs` instrument: its rows, columns and message arcs.
 
 use std::ops::Range;
 
@@ -8,25 +8,25 @@ use super::state::Cluster;
 use crate::instruments::{Input, Rect};
 use crate::shape::Point;
 
-/// The height of a client's row, as a share of a server's.
+/// Height of a client's row, as a fraction of a server's.
 const CLIENT: f64 = 0.5;
 const MIN_COLUMNS: usize = 3;
 
 pub(super) struct Grid {
     pub is_narrow: bool,
     rows: Vec<(NodeId, Rect)>,
-    /// The box around all rows.
+    /// The bounding box of all rows.
     pub area: Rect,
-    /// The width of a row's head, with icon, name and term.
+    /// The width of a row's header, which holds the icon, name and term.
     head: f64,
-    /// The place of the first entry in sight: long logs show their tail.
+    /// The zero-based index of the first visible entry. Long logs show only their tail.
     pub first: usize,
     columns: usize,
-    /// The width of a column.
+    /// The width of a column, in pixels.
     pub pitch: f64,
-    /// The width of the option `value`, at a row's right end.
+    /// The width reserved at the right end of each row for the option `value`, in pixels.
     pub value: f64,
-    /// The height of the legend's middle, if it has room.
+    /// The y coordinate of the legend's centre, or `None` if the legend does not fit.
     pub legend: Option<f64>,
 }
 
@@ -58,7 +58,7 @@ impl Grid {
         let is_single = cluster.single.is_some();
         let value = if has_value { wide * if is_single { 0.3 } else { 0.18 } } else { 0.0 };
         let room = (wide - head - if is_narrow { 10.0 } else { 18.0 } - value).max(min_pitch);
-        // A log has one column more, for nextIndex.
+        // A Raft log needs an extra column for nextIndex.
         let spare = usize::from(cluster.servers.iter().any(|it| it.has_terms));
         let needed = if is_single { 1 } else { (cluster.longest() + spare).max(MIN_COLUMNS) };
         let columns = needed.min((room / min_pitch) as usize).max(1);
@@ -87,12 +87,12 @@ impl Grid {
         Rect { width: self.head, ..row }
     }
 
-    /// The places of the entries in sight.
+    /// Returns the zero-based indices of the visible log entries.
     pub(super) fn places(&self) -> Range<usize> {
         self.first..self.first + self.columns
     }
 
-    /// The left edge of a place's column; that of the nearest edge in sight for any other.
+    /// Returns the x coordinate of the left edge of a log index's column, clamped to the visible columns.
     pub(super) fn edge(&self, place: usize) -> f64 {
         self.area.x + self.head + 6.0 + self.pitch * place.saturating_sub(self.first).min(self.columns) as f64
     }
@@ -101,14 +101,14 @@ impl Grid {
         self.edge(place.min(self.places().end - 1)) + self.pitch / 2.0
     }
 
-    /// An entry's box. Below it is room for matchIndex and nextIndex.
+    /// Returns the box of a log entry, leaving space below for the matchIndex and nextIndex markers.
     pub(super) fn cell(&self, row: Rect, place: usize) -> Rect {
         let (gap, above) = ((0.06 * self.pitch).clamp(1.0, 11.0), (0.11 * row.height).min(12.0));
         let below = (0.22 * row.height).clamp(9.0, 22.0);
         Rect::new(self.edge(place) + gap, row.y + above, self.pitch - 2.0 * gap, row.height - above - below)
     }
 
-    /// The control points of the arc between two rows, left of them.
+    /// Returns the Bézier control points of the arc that joins two rows on their left side.
     pub(super) fn arc(&self, from: Rect, to: Rect) -> [Point; 4] {
         let (from, to) = (Point::new(from.x, from.middle().y), Point::new(to.x, to.middle().y));
         let x = self.area.x * (0.4 - 0.6 * (from.distance(to) / self.area.height.max(1.0)).min(1.0));

@@ -1,4 +1,5 @@
-//! Draws what spans the rows of `logs`: the footer, partitions and cuts, breaches, and the legend.
+//! Draws the parts of the `logs` instrument that span rows: the footer, partitions and cuts, claim violations
+//! and the legend.
 
 use lightcone_engine::sim::{EntryState, Span, SpanKind};
 use lightcone_words::{say, translate};
@@ -27,7 +28,7 @@ pub(super) fn draw(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, input: &In
     }
 }
 
-/// A wall around each run of adjacent rows of the group.
+/// Draws a partition as a dashed outline around each block of adjacent rows in the isolated group.
 fn partition(pen: &mut Pen, grid: &Grid, span: &Span) {
     let runs = grid.rows().chunk_by(|a, b| span.nodes.contains(&a.0) == span.nodes.contains(&b.0));
     for run in runs.filter(|run| span.nodes.contains(&run[0].0)) {
@@ -35,14 +36,14 @@ fn partition(pen: &mut Pen, grid: &Grid, span: &Span) {
         let wall = Rect::new(first.x - 3.0, first.y - 3.0, first.width + 6.0, last.bottom() - first.y + 6.0);
         pen.rect(wall, 14.0, Style::line(Tone::Ink, 3.5).dashed(&[10.0, 5.0]));
         let text = if span.one_way { say!("span.one-way-partition") } else { say!("logs.cut-off") };
-        // On a phone it stands on the wall itself, where it covers no entry and no value.
+        // On a phone, put the label on the outline itself, where it covers no entry or value.
         let y = if grid.is_narrow { wall.bottom() } else { wall.y + 10.0 };
         let at = Point::new(wall.right() - Font::Badge.extent(text).0 / 2.0 - 8.0, y);
         pen.chip(at, text, Font::Badge, Tone::Ink);
     }
 }
 
-/// The link's arc, broken in the middle.
+/// Draws a cut link as an arc with a cross in the middle.
 fn cut(pen: &mut Pen, grid: &Grid, span: &Span) {
     let [from, to] = span.nodes[..] else { return };
     let Some((from, to)) = grid.row(from).zip(grid.row(to)) else { return };
@@ -57,7 +58,8 @@ fn cut(pen: &mut Pen, grid: &Grid, span: &Span) {
     pen.cross(at, 4.5, Style::line(Tone::Lost, 2.5).round());
 }
 
-/// What was overwritten, in a few words. Committed entries take precedence, and only they are red.
+/// Returns a short description of the overwritten entries, and its colour. Committed entries take precedence,
+/// and only they are red.
 fn overwritten(cluster: &Cluster<'_>, is_narrow: bool) -> Option<(String, Tone)> {
     let (is_harm, mut gone) = (cluster.servers.iter().any(|server| !server.lost.is_empty()), Vec::new());
     for server in &cluster.servers {
@@ -76,7 +78,8 @@ fn overwritten(cluster: &Cluster<'_>, is_narrow: bool) -> Option<(String, Tone)>
     Some((text?, if is_harm { Tone::Lost } else { Tone::Dim }))
 }
 
-/// The key of the commit marks, and what was overwritten, or else, if all nodes are shown, the copies of each uncommitted entry.
+/// Draws the footer: the key for the commit markers and a note on overwritten entries. Without such a note,
+/// and if all nodes are visible, shows each uncommitted entry's replica count.
 fn footer(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, shows_all: bool) {
     let Some(committed) = cluster.committed else { return };
     let y = grid.area.bottom() + 21.0;
@@ -116,7 +119,7 @@ fn footer(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, shows_all: bool) {
     }
 }
 
-/// What breaks a claim, or what a step points at, on the row of its node.
+/// Draws claim violations and lesson annotations on the rows of their nodes.
 fn breaches(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, input: &Input<'_>) {
     let (trace, mut marked) = (input.trace(), Vec::new());
     pen.class("log-breach");
@@ -129,20 +132,21 @@ fn breaches(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, input: &Input<'_>
         }
         let font = if grid.is_narrow { Font::Badge } else { Font::Alarm };
         let text = font.cut(translate(&broken.says), row.width - 40.0);
-        // A list has no empty last column, and below an entry the chip would seem to be about that entry.
+        // A plain list has no empty last column, and a chip below an entry would appear to describe that
+        // entry.
         let is_list = cluster.single.is_none() && cluster.servers.iter().all(|server| !server.has_terms);
         let inset = font.extent(&text).0 / 2.0 + 6.0;
         let x = if is_list && cluster.committed.is_none() { row.x + inset } else { row.right() - inset };
-        // The footer's chip stands below the last row.
+        // Avoid the footer's chip, which is just below the last row.
         let is_raised = !grid.is_narrow && row.bottom() + 1.0 > grid.area.bottom();
         let at = Point::new(x, row.bottom() - if is_raised { 14.0 } else { 4.0 });
-        // On a phone, a wall's chip may stand in the same corner.
+        // On a phone, a partition's label may be in the same corner.
         let area = Rect::around(at, font.extent(&text));
         pen.chip(if grid.is_narrow { pen.nudged(area).middle() } else { at }, &text, font, broken.tone);
     }
 }
 
-/// The marks that are in use, as far as the line has room.
+/// Draws a one-line legend of the symbols in use, omitting those that do not fit.
 fn legend(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, y: f64) {
     type Mark = fn(&mut Pen, Point);
     let has_progress = cluster.servers.iter().any(|it| it.progress.is_some());

@@ -1,4 +1,4 @@
-//! Draws the rows of `logs`: each server's head and entries, and the clients.
+//! Draws the rows of the `logs` instrument: each server's header and entries, and the clients.
 
 use lightcone_engine::sim::{EntryState, LogEntry, NodeCard, NodeStatus, Widget};
 use lightcone_words::{say, translate_formatted};
@@ -13,7 +13,7 @@ use crate::theme::{Colour, Tone};
 
 const ON_FILL: Tone = Tone::Stage(Colour::OnFill);
 const DASH: &[f64] = &[6.0, 4.0];
-/// The height of an entry's stamp, in pixels.
+/// Height of the timestamp line in a log entry, in pixels.
 const STAMP: f64 = 18.0;
 
 pub(super) fn draw(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, input: &Input<'_>) {
@@ -45,7 +45,7 @@ pub(super) fn draw(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, input: &In
     }
 }
 
-/// The upright line behind the last entry that a server knows to be committed.
+/// Draws the vertical line after the last entry that a server knows to be committed.
 pub(super) fn commit_mark(pen: &mut Pen, grid: &Grid, middle: Point, height: f64) {
     let [top, bottom] = [-0.5, 0.5].map(|share| Point::new(middle.x, middle.y + share * height));
     pen.line(top, bottom, Style::line(Tone::Ink, (0.1 * grid.pitch).clamp(2.5, 4.5)));
@@ -55,13 +55,13 @@ fn tone(server: &Server<'_>) -> Tone {
     Tone::conversation(server.term.unwrap_or(1))
 }
 
-/// The largest font in which a text fits a box.
+/// Returns the largest font in which `text` fits the given box, or `Font::Small` if none does.
 pub(super) fn fitting(text: &str, width: f64, height: f64) -> Font {
     let fonts = [Font::Huge, Font::Larger, Font::Large, Font::Value, Font::Bold];
     fonts.into_iter().find(|font| font.width(text) <= width && font.size() <= height).unwrap_or(Font::Small)
 }
 
-/// The middle and the radius of the circle with a server's term.
+/// Returns the centre and radius of the circle that shows a server's term.
 fn term_circle(grid: &Grid, head: Rect) -> (Point, f64) {
     match grid.is_narrow {
         true => (Point::new(head.right() - 14.0, head.y + (head.height / 2.0).min(15.0)), 11.0),
@@ -69,7 +69,8 @@ fn term_circle(grid: &Grid, head: Rect) -> (Point, f64) {
     }
 }
 
-/// Where the word "index" has no room in a column, it stands before the numbers, and the terms' heading a line lower.
+/// Draws the column headings. If the word "index" does not fit in a column, it goes before the numbers and
+/// the term heading moves one line down.
 fn headings(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, term: &str) {
     pen.class("log-heading");
     let small = if grid.is_narrow { Font::Small } else { Font::Body };
@@ -120,7 +121,8 @@ fn ground(pen: &mut Pen, grid: &Grid, row: Rect, server: &Server<'_>) {
     }
 }
 
-/// A vote is shown only in the newest term: an older one would read as a vote in the present election.
+/// Draws a server's row header. Set `shows_vote` only in the newest term, because an older vote would be
+/// mistaken for one in the current election.
 fn head(pen: &mut Pen, grid: &Grid, head: Rect, server: &Server<'_>, shows_vote: bool) {
     pen.class("log-server");
     let radius = (head.height / 2.0 - 4.0).clamp(4.0, if grid.is_narrow { 15.0 } else { 0.12 * head.width });
@@ -135,7 +137,7 @@ fn head(pen: &mut Pen, grid: &Grid, head: Rect, server: &Server<'_>, shows_vote:
     } else {
         (Font::Large, Font::Body)
     };
-    // Without a term the name has the whole head.
+    // Without a term, the name can use the whole header.
     let beside = if server.term.is_some() { beside } else { head.right() - x };
     let name = [name, Font::Bold]
         .into_iter()
@@ -157,7 +159,7 @@ fn head(pen: &mut Pen, grid: &Grid, head: Rect, server: &Server<'_>, shows_vote:
     );
     lines.retain(|line| !line.0.is_empty());
     let most = ((head.height / 15.0) as usize).max(1);
-    // In two lines the vote says more than the role.
+    // If only two lines fit, the vote is more informative than the role.
     if most == 2 && ink == Tone::Dim && lines.get(2).is_some_and(|vote| plain.width(&vote.0) <= room) {
         lines.remove(1);
     }
@@ -175,7 +177,7 @@ fn head(pen: &mut Pen, grid: &Grid, head: Rect, server: &Server<'_>, shows_vote:
     }
 }
 
-/// The icon, inside its election timer, below a crown or crossed out.
+/// Draws a server's icon inside its election timer ring, with a crown if it leads and a cross if it is down.
 fn portrait(pen: &mut Pen, server: &Server<'_>, at: Point, radius: f64) {
     if let Some(left) = server.timer {
         timer(pen, at, radius, left);
@@ -197,7 +199,7 @@ fn portrait(pen: &mut Pen, server: &Server<'_>, at: Point, radius: f64) {
     }
 }
 
-/// A ring of which a share is left.
+/// Draws a timer ring with the fraction `left` remaining.
 pub(super) fn timer(pen: &mut Pen, at: Point, radius: f64, left: f64) {
     let width = (0.18 * radius).max(2.0);
     pen.circle(at, radius - width / 2.0, Style::line(Tone::Line, width));
@@ -208,7 +210,8 @@ pub(super) fn timer(pen: &mut Pen, at: Point, radius: f64, left: f64) {
     pen.path((0..=36).map(point).collect(), Style::line(Tone::Lane, width));
 }
 
-/// An entry's box: solid if it is known to be committed, else pale and dashed. Returns the tone for its text.
+/// Draws a log entry's box, solid if known to be committed and otherwise pale and dashed. Returns the colour
+/// for its text.
 pub(super) fn entry_box(pen: &mut Pen, cell: Rect, tone: Tone, is_committed: bool) -> Tone {
     let (round, width) = ((cell.width / 6.0).min(7.0), if cell.width < 30.0 { 1.5 } else { 2.5 });
     if is_committed {
@@ -239,7 +242,7 @@ fn log(pen: &mut Pen, grid: &Grid, row: Rect, server: &Server<'_>, term: &str) {
             server.stamps.iter().find(|(own, _)| *own == place).filter(|_| cell.height >= 2.0 * STAMP);
         let below = if stamp.is_some() { STAMP } else { 0.0 };
         let gone = server.log.iter().find(|(own, it)| *own == place && it.state == EntryState::Overwritten);
-        // In a narrow cell the text gives way to the tag of what it has replaced.
+        // In a narrow cell, the text moves down for the tag of the overwritten entry.
         let tag = gone.map(|(_, gone)| Tag::new(cell, gone, server.has_terms)).filter(|tag| !tag.is_wide);
         let top = tag.map_or(cell.y, |tag| tag.area.bottom());
         let rest = Rect::new(cell.x, top, cell.width, cell.bottom() - below - top);
@@ -273,7 +276,7 @@ fn log(pen: &mut Pen, grid: &Grid, row: Rect, server: &Server<'_>, term: &str) {
     }
 }
 
-/// `word` is what a term is called, if the entry has one.
+/// Draws the text of a log entry. `word` is the label used for terms, or `None` if entries have no term.
 fn entry_text(pen: &mut Pen, cell: Rect, entry: &LogEntry, word: Option<&str>, ink: Tone) {
     let (term, at, room) = (entry.term.to_string(), cell.middle(), cell.width - 4.0);
     let mut put = |x: f64, y: f64, text: &str, font: Font, anchor| {
@@ -303,7 +306,7 @@ fn entry_text(pen: &mut Pen, cell: Rect, entry: &LogEntry, word: Option<&str>, i
     }
 }
 
-/// An overwritten entry on the corner of its index's cell.
+/// A small label for an overwritten log entry, at the corner of its index's cell.
 struct Tag {
     area: Rect,
     text: String,
@@ -320,7 +323,7 @@ impl Tag {
         let text = if has_room || !has_term { whole } else { entry.term.to_string() };
         let font = if is_wide { Font::Large } else { fitting(&text, 0.4 * cell.width, 15.0) };
         let size = (font.width(&text) + 0.8 * font.size(), if is_wide { 40.0 } else { 1.4 * font.size() });
-        // In a low cell, a large tag would touch the command.
+        // In a short cell, a large tag would touch the command.
         let inset = if is_wide && cell.height < 60.0 { 0.2 } else { 0.4 };
         let area = Rect::around(Point::new(cell.right() - inset * size.0, cell.y + 0.15 * size.1), size);
         Self { area, text, font, is_wide }
@@ -340,7 +343,7 @@ fn overwritten(pen: &mut Pen, cell: Rect, entry: &LogEntry, has_term: bool, tone
     );
 }
 
-/// The leader's matchIndex and nextIndex for a server, below its entries.
+/// Draws the leader's matchIndex and nextIndex for a server, below that server's entries.
 fn indices(pen: &mut Pen, grid: &Grid, row: Rect, (matched, next): (usize, usize), tone: Tone) {
     let below = row.bottom() - grid.cell(row, 0).bottom();
     let (y, size) = (row.bottom() - below / 2.0 + 0.5, (0.3 * below).clamp(3.0, 6.0));

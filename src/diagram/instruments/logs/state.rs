@@ -9,52 +9,54 @@ use lightcone_words::say;
 use crate::instruments::{Input, commits};
 use crate::stage::widgets;
 
-/// A timer that is set for longer than this never runs out in a run, and is not drawn.
+/// Maximum duration of a timer that is drawn. Longer timers never expire during a run.
 const MAX_TIMER_NANOS: u64 = 600_000_000_000;
 
-/// How many colours terms and values have.
+/// Number of distinct colours for terms and values.
 const COLOURS: usize = 7;
 
 /// A node that has a log.
 pub(super) struct Server<'a> {
     pub card: &'a NodeCard,
-    /// The entries with their places, counted from 0, overwritten ones included.
+    /// The log entries with their zero-based indices, including overwritten entries.
     pub log: Vec<(usize, LogEntry)>,
-    /// The places at which an entry was overwritten although it had been committed.
+    /// The indices at which a committed entry was overwritten.
     pub lost: Vec<usize>,
-    /// Whether the entries show their terms. In a list, `term` only gives an item's colour.
+    /// Whether the entries display their terms. In a plain list, an entry's `term` only selects its colour.
     pub has_terms: bool,
     pub term: Option<u32>,
-    /// Whether it believes that it leads.
+    /// Whether the server believes that it is the leader.
     pub leads: bool,
     role: String,
-    /// Whom it voted for: an empty text for nobody, and `None` if the program has no votes.
+    /// The name of the candidate that the server voted for. Empty if it has not voted, and `None` if votes
+    /// are absent or hidden.
     voted: Option<String>,
-    /// A candidate's votes, and how many there could be.
+    /// For a candidate, the number of votes received and the number possible.
     votes: Option<(usize, usize)>,
-    /// The share of its election timeout that is left.
+    /// The remaining fraction of the server's election timeout, if a timer is shown.
     pub timer: Option<f64>,
-    /// The newest leader's matchIndex and nextIndex for it.
+    /// The matchIndex and nextIndex that the newest leader holds for this server.
     pub progress: Option<(usize, usize)>,
-    /// The row of the option `value`, in words.
+    /// The text of the card row named by the option `value`.
     pub value: Option<String>,
-    /// The items of the option `stamps`, each with the place of its entry.
+    /// The timestamps from the row named by the option `stamps`, each with the index of its log entry.
     pub stamps: Vec<(usize, String)>,
 }
 
-/// All nodes that are shown.
+/// The state of all visible servers and clients.
 pub(super) struct Cluster<'a> {
     pub servers: Vec<Server<'a>>,
     pub clients: Vec<&'a NodeCard>,
-    /// The highest index that any server has known to be committed; `None` if the program does not say.
+    /// The highest index that any server has known to be committed, or `None` if the program does not report
+    /// commits.
     pub committed: Option<usize>,
-    /// The leader of the highest term, by its place in `servers`.
+    /// The index in `servers` of the leader with the highest term.
     pub leader: Option<usize>,
-    /// The row's label, if it holds one value and no list.
+    /// The label of the displayed card row, if it holds a single value rather than a list.
     pub single: Option<String>,
 }
 
-/// The label of the first row that is a log.
+/// Returns the label of the first card row that holds a log.
 pub(super) fn first_log(cards: &[NodeCard]) -> Option<&str> {
     let mut rows = cards.iter().flat_map(|card| &card.rows);
     rows.find(|row| matches!(row.widget, Widget::Log(_))).map(|row| row.label.as_str())
@@ -106,13 +108,13 @@ impl<'a> Cluster<'a> {
         Ok(Self { servers, clients, committed, leader, single: is_single.then(|| label.to_owned()) })
     }
 
-    /// The number of indices that hold an entry, or an overwritten one.
+    /// Returns the length of the longest log, including overwritten entries.
     pub(super) fn longest(&self) -> usize {
         self.servers.iter().flat_map(|it| &it.log).map(|(place, _)| place + 1).max().unwrap_or(0)
     }
 }
 
-/// Colours the items of lists by their last word or number. Up to seven different words get different colours.
+/// Colours list items by their last word or number. Up to seven distinct words get distinct colours.
 fn colour_by_value(servers: &mut [Server<'_>]) {
     let value = |entry: &LogEntry| {
         let mut words = entry.command.split(|letter: char| !letter.is_alphanumeric());
@@ -123,7 +125,8 @@ fn colour_by_value(servers: &mut [Server<'_>]) {
     let values: BTreeSet<String> = entries.iter().map(|entry| value(entry)).collect();
     let mut taken = [false; COLOURS];
     for word in values {
-        // A word prefers the colour of its bytes, so that it keeps it as others come and go.
+        // Derive the preferred colour from the word's bytes, so that it stays stable as other words come and
+        // go.
         let preferred = word.bytes().map(usize::from).sum::<usize>();
         let free = (preferred..preferred + COLOURS).find(|it| !taken[it % COLOURS]);
         let colour = word.parse().ok().or(free).unwrap_or(preferred) % COLOURS;
@@ -140,14 +143,15 @@ fn check_row(cards: &[NodeCard], label: &str) -> Result<(), String> {
     Err(say!("logs.no-row", label, known = known.join(", ")))
 }
 
-/// The trace remembers a commit that its leader has forgotten in a crash.
+/// Returns the highest index ever committed. Also checks the trace, because a leader forgets its commit index
+/// in a crash.
 fn committed(input: &Input<'_>, servers: &[Server<'_>]) -> usize {
     let recorded = input.trace().events().filter_map(|event| commits::index_of(input, event));
     let known = servers.iter().flat_map(|it| &it.log).filter(|(_, it)| it.state == EntryState::Committed);
     known.map(|(place, _)| place + 1).chain(recorded).max().unwrap_or(0)
 }
 
-/// The items of a list, a set or a single value.
+/// Returns the items of a list, set or single-value row as strings.
 fn texts(widget: &Widget) -> Vec<String> {
     match widget {
         Widget::Vector { cells, .. } => cells.iter().map(u64::to_string).collect(),
@@ -158,7 +162,7 @@ fn texts(widget: &Widget) -> Vec<String> {
     }
 }
 
-/// How many items a card leaves out at the front of a user's list.
+/// Returns the number of leading items that a card omits from a list in the user's program.
 fn omitted(input: &Input<'_>, node: NodeId, label: &str, shown: usize) -> usize {
     let memory = input.engine.filter(|_| shown > 0).and_then(|engine| engine.memory(node));
     let length = memory
@@ -166,7 +170,8 @@ fn omitted(input: &Input<'_>, node: NodeId, label: &str, shown: usize) -> usize 
     length.unwrap_or(0).saturating_sub(shown)
 }
 
-/// A list as a log. The row of the option `committed` is the commit index, or a list of the committed entries.
+/// Converts a list row to log entries. The row named by the option `committed` holds either the commit index
+/// or a list of the committed entries.
 fn entries(input: &Input<'_>, node: NodeId, label: &str, per_term: Option<u64>) -> Vec<(usize, LogEntry)> {
     let commands = input.row(node, label).map(texts).unwrap_or_default();
     let is_single = matches!(input.row(node, label), Some(Widget::Value(_)));
@@ -186,7 +191,7 @@ fn entries(input: &Input<'_>, node: NodeId, label: &str, per_term: Option<u64>) 
         (place, LogEntry { term, command, state })
     };
     let mut log: Vec<_> = (first..).zip(commands.iter().cloned()).map(entry).collect();
-    // A list keeps no history, but a committed item that it lacks was overwritten.
+    // A list keeps no history, but a committed item that is missing from it must have been overwritten.
     if first == 0 && !matches!(row, Some(Widget::Value(_))) {
         let gone = listed.iter().cloned().enumerate().filter(|(_, item)| !commands.contains(item));
         log.extend(
@@ -219,7 +224,7 @@ impl<'a> Server<'a> {
             }),
         };
         let term = item(input.spec.option("term").unwrap_or("term"));
-        // Of a list, only committed items are known to have been overwritten.
+        // In a plain list, only committed items can be detected as overwritten.
         let lost = log.iter().filter(|(place, entry)| {
             entry.state == EntryState::Overwritten
                 && (!has_terms || commits::was_committed(input, label, *place, entry))
@@ -262,7 +267,7 @@ impl<'a> Server<'a> {
         self.card.status == NodeStatus::Down
     }
 
-    /// The entry that it holds at a place.
+    /// Returns the server's current log entry at a zero-based index, ignoring overwritten entries.
     pub(super) fn entry(&self, place: usize) -> Option<&LogEntry> {
         self.log
             .iter()
@@ -270,7 +275,7 @@ impl<'a> Server<'a> {
             .map(|(_, it)| it)
     }
 
-    /// The index up to which it knows its own log to be committed.
+    /// Returns the index up to which the server knows its own log to be committed.
     pub(super) fn commit_index(&self) -> usize {
         let held = self.log.iter().filter(|(_, entry)| entry.state != EntryState::Overwritten);
         held.take_while(|(_, entry)| entry.state == EntryState::Committed)
@@ -278,7 +283,7 @@ impl<'a> Server<'a> {
             .map_or(0, |(place, _)| place + 1)
     }
 
-    /// Its role, or why it does not run.
+    /// Returns the server's role as text, or the reason why it is not running.
     pub(super) fn state(&self, is_short: bool) -> String {
         match self.card.status {
             NodeStatus::Down if is_short => say!("logs.crashed"),
@@ -290,7 +295,7 @@ impl<'a> Server<'a> {
         .to_owned()
     }
 
-    /// A candidate's votes, or else whom it voted for.
+    /// Returns text with a candidate's vote count, or else with whom the server voted for.
     pub(super) fn vote(&self, is_short: bool) -> String {
         match (self.votes, self.voted.as_deref()) {
             (Some((votes, total)), _) => say!("logs.votes", votes, total),

@@ -1,4 +1,4 @@
-//! Chooses the messages that are lit: those that a fault has struck, and the way of each marked call.
+//! Chooses the messages to highlight: those affected by a fault, and those on the path of each marked call.
 
 use lightcone_engine::base::{Duration, EventId, MessageId, NodeId, Sort, TrueTime};
 use lightcone_engine::sim::{Engine, EventKind, FateUnit, MessageState, Outcome, Span, SpanKind, Trace};
@@ -7,19 +7,20 @@ use lightcone_words::say;
 use super::Calls;
 use crate::words::rough;
 
-/// So many messages are lit of one call, and of those with one word and one fate.
+/// Maximum number of server-to-server messages highlighted per call. `MAX_ALIKE` is the limit for messages
+/// with the same name and fault.
 const MAX_OF_CALL: usize = 6;
 const MAX_ALIKE: usize = 2;
 
-/// What a fault did to a message, in the order in which labels get room.
+/// The effect of a fault on a message. The variants are in order of label priority.
 #[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Fate {
     Lost,
     Late,
     Doubled,
-    /// Lost to a cut or a crash.
+    /// The message was lost because of a cut link or a crash.
     Stopped,
-    /// No fault: a client repeats its call.
+    /// The message is a client's retry, and no fault affected it.
     Again,
     #[default]
     None,
@@ -31,23 +32,24 @@ pub(super) struct Flight {
     pub(super) message: MessageId,
     pub(super) sent: EventId,
     pub(super) fate: Fate,
-    /// When it arrived or was lost, and which share of its way it had made; of a doubled one, the last copy.
+    /// The time at which the message arrived or was lost, and the fraction of its path covered by then. For a
+    /// duplicated message, this describes the last copy.
     pub(super) end: (TrueTime, f64),
     pub(super) is_lost: bool,
     delay: Duration,
-    /// The message whose handler sent it.
+    /// The message whose handler sent this one, if any.
     trigger: Option<MessageId>,
-    /// The place of the call that set it off.
+    /// The index of the client call that caused this message, if any.
     pub(super) call: Option<usize>,
-    /// Whether its handler wrote to the disk.
+    /// Whether the handler of this message wrote to disk.
     is_stored: bool,
     pub(super) is_lit: bool,
 }
 
 pub(super) struct Traffic {
-    /// By the messages' ids.
+    /// All messages, indexed by message ID.
     pub(super) flights: Vec<Flight>,
-    /// The flights to label, the most telling first, each with the number of those that it stands for.
+    /// The messages to label, most informative first, as `(index, number of similar messages represented)`.
     pub(super) labelled: Vec<(usize, usize)>,
     pub(super) spans: Vec<Span>,
 }
@@ -64,7 +66,8 @@ impl Traffic {
         traffic
     }
 
-    /// Of the messages with one word and one fate, those that a marked call set off, or else the first ones after it.
+    /// Highlights a few examples from each group of messages with the same name and fault. Prefers those
+    /// caused by a marked call, then the first ones after it.
     fn light_faults(&mut self, trace: &Trace, calls: &Calls) {
         let first = calls.marked.iter().map(|&it| calls.all[it].called).min();
         let mut struck: Vec<usize> = (0..self.flights.len()).collect();
@@ -78,7 +81,7 @@ impl Traffic {
         while let Some(&best) = struck.first() {
             let kind = |it: &Flight| (it.fate, trace.label_word(it.sent));
             let (own, count) = (self.flights[best].clone(), struck.len());
-            // A cut stops much that has no part in the failure: one such message is example enough.
+            // A cut drops many messages that are irrelevant to the failure, so one example is enough.
             let is_own = |it: &Flight| it.call.is_some_and(|call| calls.marked.contains(&call));
             let is_aside = |it: &Flight| it.fate == Fate::Stopped && !is_own(it);
             let has_example = self.labelled.iter().any(|it| self.flights[it.0].fate == Fate::Stopped);
@@ -95,7 +98,8 @@ impl Traffic {
         }
     }
 
-    /// The messages that led to a call's answer. Where its node answered alone or not at all, those that the call set off.
+    /// Highlights the messages that led to a call's reply. If the node replied on its own or not at all,
+    /// highlights the messages that the call caused.
     fn light_way(&mut self, trace: &Trace, calls: &Calls, place: usize) {
         let call = &calls.all[place];
         let is_inner = |it: &Flight| {
@@ -112,7 +116,7 @@ impl Traffic {
             inner = own.map(|it| it.message.index()).collect();
         }
         if inner.is_empty() && calls.marked.last() == Some(&place) {
-            // What the node heard last, if possible something that it kept.
+            // Fall back to the last message that the node received, preferring one that it stored on disk.
             let arrival =
                 |it: &Flight| trace.first_arrival(it.message).filter(|at| Some(*at) < call.answered);
             let heard =
@@ -121,7 +125,7 @@ impl Traffic {
             inner.extend(last.map(|it| it.2));
         }
         inner.truncate(MAX_OF_CALL);
-        // The longest message tells most of what the nodes knew.
+        // The longest message reveals the most about what the nodes knew.
         let free = inner.iter().rev().filter(|&&it| self.flights[it].fate == Fate::None);
         let free = free.max_by_key(|&&it| trace.payload(self.flights[it].message).len());
         self.labelled.extend(free.map(|&it| (it, 1)));
@@ -138,7 +142,7 @@ impl Traffic {
         }
     }
 
-    /// Every fault in a few words.
+    /// Returns a short description of each fault in the run.
     pub(super) fn faults(&self, trace: &Trace) -> Vec<String> {
         let struck = self.labelled.iter().filter(|it| self.flights[it.0].fate < Fate::Again);
         let of_flight = |&(nth, count): &(usize, usize)| {
@@ -149,7 +153,7 @@ impl Traffic {
 }
 
 impl Flight {
-    /// `Store lost ×2`.
+    /// Returns a label with the message's name, fault and count, such as `Store lost ×2`.
     pub(super) fn label(&self, what: &str, count: usize) -> String {
         let text = match self.fate {
             Fate::Lost | Fate::Stopped => say!("calls.lost", what),
@@ -164,7 +168,7 @@ impl Flight {
     }
 }
 
-/// `N1 is cut off`.
+/// Returns the label of a crash, pause, partition or cut, such as `N1 is cut off`.
 pub(super) fn span_label(trace: &Trace, span: &Span) -> String {
     let name = |node: Option<&NodeId>| node.map_or("", |it| trace.shown_name(*it));
     let (node, other) = (name(span.nodes.first()), name(span.nodes.last()));
