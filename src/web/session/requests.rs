@@ -1,4 +1,4 @@
-//! Carries out what the shell and the screens ask of the session.
+//! Handles the requests that the shell and the screens send to the session.
 
 use lightcone_app::route::Route;
 use lightcone_app::shell::Screen;

@@ -1,6 +1,6 @@
-//! The start of the session, and the keys that work anywhere in it.
+//! Starts the session and handles its global keyboard shortcuts.
 //!
-//! Must not know what the parts show.
+//! Must not depend on what its components display.
 
 use lightcone_app::route::{Form, Route};
 use lightcone_app::shell::Screen;
@@ -26,12 +26,12 @@ use crate::shell::host::Host;
 use crate::shell::start::Visit;
 use crate::shell::{address, form, library, navigation, next};
 
-/// When the session starts.
+/// When the session starts, relative to the page load.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Moment {
-    /// With the page, so that it opens the address.
+    /// The session starts with the page, and so opens the route in the URL.
     First,
-    /// Behind a screen that is shown already.
+    /// The session starts in the background while another screen is already showing.
     Later,
 }
 
@@ -40,15 +40,15 @@ pub struct Restored {
     visit: Visit,
     moment: Moment,
     model: Model,
-    /// What must be said about the stored session.
+    /// A notice about a problem with the stored session, if any.
     remark: Option<Remark>,
-    /// Whether the visitor finds the front page.
+    /// Whether the visitor is shown the front page.
     is_new: bool,
-    /// What the address names, if it has changed meanwhile.
+    /// The new route, if the URL changed while the session was loading.
     later: Option<Route>,
 }
 
-/// Restores what was left last time, and loads what it and the address need.
+/// Restores the previous session from storage, and loads the resources that it and the URL need.
 pub async fn restore(visit: Visit, moment: Moment) -> Restored {
     let Visit { link, route, found, .. } = &visit;
     let lesson = route.lesson_id();
@@ -56,14 +56,16 @@ pub async fn restore(visit: Visit, moment: Moment) -> Restored {
         address::resolve(&step).await;
     }
     let is_unvisited = guided::is_unvisited();
-    // The first picture stands until the programs of link and session can run. If they cannot, the editor says why.
+    // Keep the initial picture until the link's and the session's programs can run. If they cannot, the
+    // editor shows why.
     if let Some(text) = sandbox::program_of(if let Route::LinkInLab(run) = route { run } else { link }) {
         let _ = interpreter::admit(&text).await;
     }
     let restore = || saving::of_record(found.record.as_ref(), found.bug, is_unvisited);
     let (model, remark) = interpreter::admitting(restore).await.unwrap_or_else(|_| restore());
     if is_unvisited {
-        // The first release had only the Lab. The guided form would replace the run of its session by a step's.
+        // The first release had only the Lab. Opening its session in the guided form would replace the run
+        // with a step's.
         form::store(model.is_none() || lesson.is_some());
     }
     let is_new = next::opens_front(link, model.is_some());
@@ -75,7 +77,7 @@ pub async fn restore(visit: Visit, moment: Moment) -> Restored {
     if moment == Moment::Later || matches!(route, Route::Course(_)) {
         model.set_course(library::course().await);
     }
-    // The first picture stands until the program's own can take its place, which needs the lesson's text.
+    // Keep the initial picture until the real one can replace it, which requires the lesson's file.
     let is_sandbox = lesson.unwrap_or_else(|| model.lesson_id()) == sandbox::ID;
     if moment == Moment::First && !is_new && !route.is_away() && !is_sandbox {
         let _ = library::text(lesson.unwrap_or_else(|| model.lesson_id())).await;
@@ -84,10 +86,11 @@ pub async fn restore(visit: Visit, moment: Moment) -> Restored {
     Restored { visit, moment, model, remark, is_new, later }
 }
 
-/// Makes it the host's session, opens the address, and follows the window and the document from then on.
+/// Attaches a restored session to `host`, opens the route in the URL, and installs the window and document
+/// listeners.
 pub fn open(host: Host, Restored { visit, moment, model, remark, is_new, later }: Restored) -> Page {
     let Visit { untranslated, link, route, found } = visit;
-    // A reload brings back the session and not the start of the link that it was opened from.
+    // A reload restores the session, rather than restarting the link that it was opened from.
     let opened_from = found.record.map(|record| record.link).unwrap_or_default();
     let page = Page::within(host, model);
     if moment == Moment::First {
@@ -97,7 +100,7 @@ pub fn open(host: Host, Restored { visit, moment, model, remark, is_new, later }
     page.opened_from.set(opened_from.clone());
     let old = dom::is_old_browser().then_some(Remark::OldBrowser);
     page.remarks.set([untranslated.map(Remark::Untranslated), remark, old].into_iter().flatten().collect());
-    // A page that this tab has just left holds its lock for a moment longer.
+    // Wait, because the page that this tab has just left holds its lock a little longer.
     let look = move || wasm_bindgen_futures::spawn_local(look_elsewhere(page));
     set_timeout(look, std::time::Duration::from_secs(1));
     if route.lesson_id().is_none() && opened_from.is_empty() {
@@ -110,9 +113,9 @@ pub fn open(host: Host, Restored { visit, moment, model, remark, is_new, later }
         Moment::First if link != opened_from => navigation::open(host, route),
         Moment::First | Moment::Later => {}
     }
-    // A link shows an exact state, which the Lab can show whole.
+    // A link describes an exact state, which the Lab can show in full.
     let is_exact = !page.opened_from.get_untracked().is_empty();
-    // A frame has the Lab's layout for its opening scene alone.
+    // An embedded page uses the Lab's layout only for the opening scene.
     let is_framed_lab = page.is_embedded && page.read(lightcone_app::lab::opening::is_shown);
     let is_guided = !is_exact && !is_framed_lab && (page.is_embedded || is_wanted);
     page.send(Msg::Guide(LessonMsg::Show(is_guided)));
@@ -131,14 +134,14 @@ pub fn open(host: Host, Restored { visit, moment, model, remark, is_new, later }
     page
 }
 
-/// Starts what needs the page to be in the document.
+/// Starts the parts of the session that require the page to be mounted in the document.
 pub fn run(page: Page) {
     crate::session::teach::lms::watch(page);
-    // A session that was left on the way to a far place goes on.
+    // Resume a long seek that was in progress when the session was left.
     frames::wake(page);
 }
 
-/// The link that skips to the step's controls.
+/// Builds the accessibility link that skips to the playback controls.
 pub fn skip_link(page: Page) -> El {
     el("a")
         .class("skip")
@@ -148,14 +151,15 @@ pub fn skip_link(page: Page) -> El {
         .on("click", skip)
 }
 
-/// Says so if another tab has the page open.
+/// Shows a notice if another tab has the page open.
 async fn look_elsewhere(page: Page) {
     if storage::is_elsewhere().await {
         page.remarks.update(|remarks| remarks.push(Remark::Elsewhere));
     }
 }
 
-/// The skip link moves the focus and leaves the address alone, which may hold a link.
+/// Handles a click on the skip link. It moves the focus without changing the URL fragment, which may hold a
+/// shared link.
 #[expect(clippy::needless_pass_by_value, reason = "listeners are given the event itself")]
 fn skip(event: Event) {
     event.prevent_default();
@@ -164,7 +168,7 @@ fn skip(event: Event) {
     }
 }
 
-/// The keys that work anywhere, unless something lies over the page.
+/// Handles the session's global keyboard shortcuts, unless a dialog or popover is open.
 fn on_key(page: Page, event: &KeyboardEvent) {
     let is_covered =
         document().query_selector("dialog[open], :popover-open").is_ok_and(|found| found.is_some());
@@ -173,7 +177,8 @@ fn on_key(page: Page, event: &KeyboardEvent) {
     let command = |place| keys::command(place, event, page.has_single_keys.get_untracked());
     // Arrow keys move the timeline while it has the focus.
     let is_on_input = document().active_element().is_some_and(|at| at.local_name() == "input");
-    // Clickers send arrow keys too, and a single turn could give an open question's answer away.
+    // Presentation remotes also send arrow keys, and stepping a single turn could reveal a pending question's
+    // answer.
     let is_lesson = page.read(|model| Subject::of(model).has_steps() && !model.guide().is_cluster());
     let of_lecture = || match command(Place::Lecture) {
         _ if !is_lecture || is_on_input && event.key().starts_with("Arrow") => None,
@@ -185,7 +190,7 @@ fn on_key(page: Page, event: &KeyboardEvent) {
     };
     let is_debugging = page.read(lightcone_app::debugger::is_open);
     let of_debugger = command(Place::Debugger).filter(|_| is_debugging);
-    // There Escape only frees the Tab key.
+    // In the editor, Escape only releases the Tab key.
     let is_in_editor = document().active_element().is_some_and(|at| at.local_name() == "code-editor");
     let command = of_debugger.or_else(|| command(Place::Anywhere)).or_else(of_lecture);
     let Some(command) = command.filter(|_| !is_covered && untrack(|| page.screen().is_session())) else {
@@ -227,7 +232,7 @@ fn on_key(page: Page, event: &KeyboardEvent) {
         Command::Close if is_projected => page.is_projected.set(false),
         Command::Close if is_lecture => page.show_session(),
         Command::Close => page.arrange(PageMsg::Close(Panel::Inspector)),
-        // All others belong to one part.
+        // Other commands belong to individual components.
         _ => return,
     }
     event.prevent_default();

@@ -1,4 +1,5 @@
-//! The page for teachers: *Make a course* with the lessons by topic and chapter, the chooser for files, and pointers to the manual.
+//! The page for teachers: *Make a course* with the lessons by topic and chapter, a file picker, and links to
+//! the manual.
 
 pub mod exam;
 pub mod hand_in;
@@ -26,7 +27,7 @@ use crate::session::browser::drops;
 use crate::session::page::Page;
 use crate::shell::library::dropped;
 
-/// A page's title, which a browser offers as the name of a PDF file.
+/// Returns the document title for a teacher page. Browsers suggest it as the file name when printing to PDF.
 pub fn title(teaching: &Teaching) -> String {
     match teaching {
         Teaching::Plan => say!("teach.title").to_owned(),
@@ -40,7 +41,7 @@ pub fn title(teaching: &Teaching) -> String {
     }
 }
 
-/// The page below its header.
+/// Builds the main content of the teacher page for the given route.
 pub fn shown(page: Page, teaching: Teaching) -> El {
     let title = el("h1").attr("tabindex", "-1");
     let main = match teaching {
@@ -112,7 +113,8 @@ fn plan(page: Page, title: El) -> El {
         .child(aside)
 }
 
-/// Buttons that make the module, or one of its parts, the draft. The panel's script handles them.
+/// Builds the buttons that load the whole module, or one of its parts, as the draft course. The panel's
+/// script handles their clicks.
 fn ready_courses() -> El {
     let offer = |(title, list): (String, String)| el("button").attr("data-course", &list).text(&title);
     el("div")
@@ -122,7 +124,7 @@ fn ready_courses() -> El {
         .children(path::ready_courses().into_iter().map(offer))
 }
 
-/// A button that scrolls the list, and not the page, to one of its headings.
+/// Builds a button that scrolls the lesson list, rather than the page, to `heading`.
 fn jump(heading: &El) -> El {
     let heading = heading.cast::<HtmlElement>();
     button("link", move || {
@@ -132,12 +134,12 @@ fn jump(heading: &El) -> El {
     })
 }
 
-/// A heading and its rows, if there are any.
+/// Builds a heading followed by a list of `rows`, or nothing if there are no rows.
 fn group(heading: &str, rows: Vec<El>) -> Vec<El> {
     if rows.is_empty() { rows } else { vec![el("h3").text(heading), el("ul").children(rows)] }
 }
 
-/// The rows of a set of puzzles, and of each puzzle in it.
+/// Builds a list row for a puzzle set, followed by one for each of its puzzles.
 fn puzzles(course: Course, set: &Topic) -> Vec<El> {
     let row = |single: SinglePuzzle| {
         let level = |level: SinglePuzzle| {
@@ -157,7 +159,8 @@ fn puzzles(course: Course, set: &Topic) -> Vec<El> {
     [lesson(course, set).class("puzzle-set")].into_iter().chain(singles).collect()
 }
 
-/// A lesson that is not built in. One that was dropped can be removed.
+/// Builds the row for a lesson that is not built in, with a remove button if its file was dropped on the
+/// page.
 fn own_lesson(page: Page, topic: &'static Topic) -> El {
     let remove = dropped::text(topic.id).map(|_| {
         let remove = button("link", move || own_lessons::remove(page, topic.id)).text(say!("own.remove"));
@@ -182,12 +185,13 @@ fn row(course: Course, row: &Row<'_>) -> El {
         .child(el("td").child(el("ul").children(row.lessons.iter().map(|topic| lesson(course, topic)))))
 }
 
-/// A lesson's checkbox, with links to the lesson, lecture mode, the worksheet and the key.
+/// Builds a lesson's row: a checkbox, and links to the lesson, lecture mode, the worksheet and the answer
+/// key.
 fn lesson(course: Course, topic: &Topic) -> El {
     lesson_with(course, topic, None)
 }
 
-/// The same with a choice before the links.
+/// Builds a lesson's row, with an optional `choice` control between its checkbox and its links.
 fn lesson_with(course: Course, topic: &Topic, choice: Option<El>) -> El {
     let (id, title) = (topic.id, titles::term(topic));
     let minutes = say!("map.minutes", n = syllabus::minutes([topic]));
@@ -216,14 +220,14 @@ fn chooser(page: Page) -> El {
         .child(crate::session::dialogs::hand_in::folder_chooser(page))
 }
 
-/// A chooser whose files are taken like dropped ones.
+/// Builds a file picker whose files are handled as if they had been dropped on the page.
 fn file_input(page: Page) -> El {
     let input = el("input").attrs(&[("type", "file"), ("multiple", "")]);
     let own = input.cast::<HtmlInputElement>();
     input.on("change", move |_: web_sys::Event| {
         let Some(own) = &own else { return };
         let files = own.files().as_ref().map(crate::shell::drops::files).unwrap_or_default();
-        // The same file can be chosen again after an edit.
+        // Clear the input, so that the same file can be chosen again after an edit.
         own.set_value("");
         if !files.is_empty() {
             drops::open(page, files);

@@ -1,4 +1,4 @@
-//! What can be taken away: the run as JSON or text, the diagram as a picture, and the page on paper.
+//! Exports the run as JSON or text and the diagram as an image, and prints the page.
 
 use lightcone_app::subject::Subject;
 use lightcone_app::{export, figure};
@@ -13,7 +13,7 @@ use crate::kit::words::say;
 use crate::session::page::Page;
 use crate::session::page::remark::Remark;
 
-/// The items of the export menu.
+/// Returns the items of the export menu.
 pub fn items(page: Page) -> Vec<Item> {
     vec![
         Item::new(say!("export.diagram-as-svg"), move || picture(page)),
@@ -42,13 +42,14 @@ pub fn items(page: Page) -> Vec<Item> {
     ]
 }
 
-/// Hands the diagram to the person as it is on the screen.
+/// Downloads the diagram as an SVG file, as it appears on screen.
 pub fn picture(page: Page) {
     let text = svg::write(&drawing(page), page.host.colours());
     dom::download(&named(page, "svg"), "image/svg+xml", &text);
 }
 
-/// A file's name: the scene's, and the turn that was shown; or that of the log without its ending.
+/// Returns a download's file name, made from the scene id and the current turn, or from the log's name
+/// without its extension.
 fn named(page: Page, extension: &str) -> String {
     page.read(|model| {
         if let Subject::Log { title, .. } = Subject::of(model) {
@@ -59,12 +60,13 @@ fn named(page: Page, extension: &str) -> String {
     })
 }
 
-/// The diagram as it is on the screen; the whole run, where a table stands in its place.
+/// Returns a drawing of the diagram as it appears on screen, or of the whole run if the table is showing
+/// instead.
 fn drawing(page: Page) -> Drawing {
     let pictures = [page.world_on_screen, page.instrument_on_screen, page.on_screen];
     let on_screen = || pictures.iter().find_map(GetValue::get_value).and_then(|drawn| drawn());
     let mut shown = if page.is_table.get_untracked() { None } else { on_screen() };
-    // A file takes no taps.
+    // Badges invite taps, which makes no sense in an exported file.
     for layer in shown.iter_mut().flat_map(|drawing| &mut drawing.layers) {
         layer.retain(|figure| figure.class != "badge");
     }

@@ -1,7 +1,7 @@
-//! The menus of packets, nodes and links: everything that a hand can do to a run.
+//! The context menus of packets, nodes and links, which offer all manual interventions in a run.
 //!
-//! There is one menu for all of them, whose content follows what it was opened for. Opening it stops the run, since
-//! a packet would be gone before it was chosen. Must not know where things are drawn.
+//! They share one menu element, whose content depends on its target. Opening it pauses the run, because a
+//! packet would otherwise be gone before an item was chosen. Must not depend on where things are drawn.
 
 mod ask;
 mod items;
@@ -20,45 +20,45 @@ use crate::session::page::{Page, gesture};
 
 pub(crate) use items::{groups, join_name};
 
-/// What a menu is opened for.
+/// The item for which a context menu is opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Target {
     /// A copy of a message in flight.
     Packet(MessageRef),
-    /// A message that was tapped, on its way or not.
+    /// A message that was tapped, whether or not it is still in flight.
     Message(MessageRef),
     /// A node.
     Node(NodeId),
     /// The lane of a node in the diagram.
     Lane(NodeId),
-    /// The links of a node, to choose one of them.
+    /// The list of a node's links, from which the user picks one.
     LinksOf(NodeId),
     /// The link between two nodes.
     Link(NodeId, NodeId),
 }
 
-/// What must be asked before it can be done.
+/// A value that a dialog must ask for before an act can be applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ask {
-    /// For how long a message is held back.
+    /// The duration by which to delay a message.
     Delay(MessageRef),
-    /// By how much a node's wall clock is off.
+    /// The offset of a node's wall clock from true time.
     Clock(NodeId),
 }
 
-/// The menus, to be passed around. Copies are the same menus.
+/// A handle to the context menus and their dialogs. Copies of this handle share state.
 #[derive(Clone, Copy)]
 pub struct Menus {
     page: Page,
     menu: StoredValue<El, LocalStorage>,
     target: RwSignal<Option<(Target, f64, f64)>>,
     asked: RwSignal<Option<Ask>>,
-    /// The nodes of one side, while a group is being chosen that shall be parted from the others.
+    /// The nodes selected so far for one side of a partition, or `None` if no such selection is in progress.
     pub group: RwSignal<Option<BTreeSet<NodeId>>>,
 }
 
 impl Menus {
-    /// Menus that are closed. To be called once, by the root.
+    /// Creates the menus, initially closed. Must be called only once, by the root component.
     pub fn new(page: Page) -> Self {
         Self {
             page,
@@ -69,7 +69,7 @@ impl Menus {
         }
     }
 
-    /// Opens the menu of something at a place of the window.
+    /// Pauses the run and opens the menu of `target` at the window position (`x`, `y`).
     pub fn open(self, target: Target, x: f64, y: f64) {
         if self.page.read(Model::is_moving) {
             self.page.send(Msg::Pause);
@@ -78,8 +78,8 @@ impl Menus {
         dom::when_settled(move || menu::open(&self.menu.get_value(), x, y));
     }
 
-    /// A tap on a message, by a pointer or by a key: it loses the message where the task asks for losses, and elsewhere
-    /// selects it and offers that.
+    /// Handles activating a message by pointer or keyboard. If the task is about message loss, this drops the
+    /// message. Otherwise it selects the message and offers to drop it.
     pub fn tap_message(self, name: MessageRef, click: Option<&MouseEvent>, (x, y): (f64, f64)) {
         let page = self.page;
         match click {
@@ -96,24 +96,24 @@ impl Menus {
         }
     }
 
-    /// Where the menu was opened last.
+    /// Returns the window position at which the menu was last opened.
     fn place(self) -> (f64, f64) {
         self.target.get_untracked().map_or((0.0, 0.0), |(_, x, y)| (x, y))
     }
 
-    /// Asks what must be known first.
+    /// Opens the dialog that asks for an act's value.
     pub fn ask(self, ask: Ask) {
         self.asked.set(Some(ask));
     }
 
-    /// Begins to choose a group, with these nodes in it so far.
+    /// Starts selecting the nodes for one side of a partition, with `nodes` preselected.
     pub fn choose_group(self, nodes: impl IntoIterator<Item = NodeId>) {
         // Nodes are chosen in the world view.
         self.page.arrange(PageMsg::Open(Panel::World));
         self.group.set(Some(nodes.into_iter().collect()));
     }
 
-    /// Puts a node into the group that is being chosen, or takes it out.
+    /// Adds `node` to the partition group that is being selected, or removes it.
     pub fn flip_in_group(self, node: NodeId) {
         self.group.update(|group| {
             if let Some(group) = group
@@ -124,12 +124,13 @@ impl Menus {
         });
     }
 
-    /// No group is being chosen any more.
+    /// Ends the selection of a partition group.
     pub fn leave_group(self) {
         self.group.set(None);
     }
 
-    /// The menu and the dialogs, closed. To be put behind the page's layout, once.
+    /// Builds the menu and its dialogs, initially closed. They must be inserted once, after the page's
+    /// layout.
     pub fn view(self) -> [El; 3] {
         let menu = self.menu.get_value();
         let owner = menu.clone();

@@ -1,4 +1,4 @@
-//! The world view: its picture on a canvas, the targets above that, and the controls for partitions.
+//! The world view: its canvas, the interactive targets over the canvas, and the controls for partitions.
 
 mod keys;
 mod partition;
@@ -23,7 +23,7 @@ use crate::kit::words::say;
 use crate::session::page::Page;
 use crate::session::pictures::menus::{self, Menus};
 
-/// The world view's own state. Copies are the same.
+/// A handle to the world view's state. Copies of this handle share state.
 #[derive(Clone, Copy)]
 struct Network {
     page: Page,
@@ -32,11 +32,11 @@ struct Network {
     has_links: RwSignal<bool>,
     has_names: RwSignal<bool>,
     world: Memo<World>,
-    /// What Tab leads to.
+    /// The item that receives the focus when the user tabs into the world view.
     stop: RwSignal<Option<Hit>>,
 }
 
-/// The world view, which takes the place of the lanes.
+/// Builds the world view, which replaces the lanes.
 pub fn world(page: Page, menus: Menus) -> El {
     let frame = el("div").class("world-body");
     let size = dom::size_of(&frame);
@@ -89,7 +89,8 @@ impl Network {
         canvas
     }
 
-    /// The Lab's controls: partitions, and what a map shows.
+    /// Builds the Lab's toolbar for the world view: the partition buttons, and toggles for the layers of a
+    /// satellite map.
     fn head(self) -> El {
         let (page, menus) = (self.page, self.menus);
         let toggle = |name: &str, is_on: RwSignal<bool>| {
@@ -105,7 +106,7 @@ impl Network {
                 toggle(say!("network.names"), self.has_names),
             ]
         };
-        // Another scene has no toggle to bring its links back.
+        // A scene without a map has no toggle that could show the links again.
         follow(move || {
             if !is_map.get() {
                 self.has_links.set(true);
@@ -134,7 +135,8 @@ impl Network {
         self.focus_stop();
     }
 
-    /// A tap on a message, or one that chooses a node for the hand controls. Anything else opens its menu.
+    /// Handles a tap on a message, or on a node when manual controls are active. Tapping anything else opens
+    /// its menu.
     fn tap(self, hit: Hit, x: f64, y: f64, click: Option<&web_sys::MouseEvent>) {
         match hit {
             Hit::Message(message, copy) if self.menus.group.with_untracked(Option::is_none) => {
@@ -151,7 +153,7 @@ impl Network {
         }
     }
 
-    /// Opens the menu of something, or chooses a node for a group while one is being chosen.
+    /// Opens the menu of `hit` or, while a partition group is being selected, toggles that node's membership.
     fn open(self, hit: Hit, x: f64, y: f64) {
         if self.menus.group.with_untracked(Option::is_some) {
             if let Hit::Node(node) = hit {

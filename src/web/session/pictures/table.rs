@@ -1,7 +1,8 @@
-//! The text twin of the space-time diagram: a table of events that can be walked in time and along causes.
+//! The text alternative to the space-time diagram: a table of events that can be navigated by time and by
+//! cause.
 //!
-//! It is always in the document, for screen readers; the page's toggle shows it to everyone. A long run is shown in
-//! windows. Must not know how the picture looks.
+//! It is always in the document for screen readers, and a toggle makes it visible. A long run is paginated.
+//! Must not depend on how the picture is drawn.
 
 use lightcone_analysis::Relation;
 use lightcone_app::screen::{self, EventRow};
@@ -17,24 +18,25 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// How many rows are in the document at once.
+/// The maximum number of table rows in the document at a time.
 const WINDOW: usize = 100;
 
-/// The table's own state. Copies are the same table.
+/// A handle to the event table's state. Copies of this handle share state.
 #[derive(Clone, Copy)]
 struct Table {
     page: Page,
-    /// The first row, or `None` to stay at the end while the run goes on.
+    /// The index of the first displayed row, or `None` to follow the end of the run.
     first: RwSignal<Option<usize>>,
-    /// The event whose button can be reached by Tab.
+    /// The event whose button is the table's tab stop.
     stop: RwSignal<Option<EventId>>,
     part: Memo<screen::Table>,
 }
 
-/// The table beside a picture; `painted` changes whenever that one is painted.
+/// Builds the event table for a picture. `painted` must change whenever that picture is repainted.
 pub fn table(page: Page, painted: RwSignal<u32>) -> El {
     let (first, stop) = (RwSignal::new(None), RwSignal::new(None));
-    // Where nobody sees it, it follows when the picture is on the screen: a hundred rows take longer than all the rest.
+    // While hidden, the table updates only after the picture is on screen, because a hundred rows take longer
+    // than everything else.
     let behind = RwSignal::new(0);
     follow(move || {
         let count = painted.get();
@@ -60,7 +62,7 @@ pub fn table(page: Page, painted: RwSignal<u32>) -> El {
         } else {
             behind.track();
         }
-        // A screen that plays from its start must not keep the rows of the one before.
+        // A step that starts playing immediately must not keep the rows of the previous step.
         let screen = Some(screen.get());
         listed.replace(screen) != screen || !page.read(Model::is_moving) || page.is_table.get()
     };
@@ -87,7 +89,8 @@ pub fn table(page: Page, painted: RwSignal<u32>) -> El {
         heading("col-rel").text(say!("table.to-the-selected")),
         heading("col-causes").text(say!("table.causes")),
     ]);
-    // A relation is not in the key, so that the focus stays on a row that is selected.
+    // The key omits the relation to the selected event, so that selecting a row does not rebuild it and lose
+    // the focus.
     let key =
         |(_, row): &(usize, EventRow)| (row.event, row.time.clone(), row.what.clone(), row.stamp.clone());
     let rows = move || part.with(|part| (part.first + 2..).zip(part.rows.iter().cloned()).collect());
@@ -136,7 +139,8 @@ impl Table {
             .child(causes)
     }
 
-    /// Which part of a long run this is, and the ways to the others.
+    /// Builds the pagination controls and the count of events on hidden lanes. Returns `None` if the table
+    /// shows every event.
     fn more(self) -> Option<El> {
         let (first, shown, all, hidden) =
             self.part.with(|part| (part.first, part.rows.len(), part.all, part.hidden));
@@ -146,7 +150,7 @@ impl Table {
             self.stop.set(None);
         };
         let way = |name: &str, is_closed: bool, to: usize| {
-            // Keys lead to what can be seen.
+            // Tab must skip these buttons while the table is invisible.
             let by_keys = move || (!self.page.is_table.get()).then(|| "-1".to_owned());
             let way = button("", move || turn(to)).attr_by("tabindex", by_keys).text(name);
             if is_closed { way.attr("disabled", "") } else { way }
@@ -171,13 +175,13 @@ impl Table {
         })
     }
 
-    /// Selects an event and puts the focus on its row, wherever that is.
+    /// Selects `event` and focuses its row, changing page if necessary.
     fn go(self, event: EventId) {
         self.page.send(Msg::Select(Selection::Event(event)));
         self.focus(event);
     }
 
-    /// Puts the focus on a row, which may first have to come into the window.
+    /// Focuses the row of `event`, changing page first if necessary.
     fn focus(self, event: EventId) {
         self.reveal(event);
         self.stop.set(Some(event));
@@ -188,7 +192,7 @@ impl Table {
         });
     }
 
-    /// Moves the window so that it holds an event, if it does not.
+    /// Moves the range of displayed rows to include `event`, if it does not already.
     fn reveal(self, event: EventId) {
         let is_shown = self.part.with_untracked(|part| part.rows.iter().any(|row| row.event == event));
         if !is_shown {
@@ -197,7 +201,8 @@ impl Table {
         }
     }
 
-    /// The selected event is in sight as soon as the table is, and whenever another is selected.
+    /// Installs effects that scroll the selected event into view when the table opens or the selection
+    /// changes.
     fn follow_selection(self) {
         let selected = self.page.part(|model| match model.view.selection {
             Selection::Event(event) if event.index() < model.trace().len() => Some(event),
@@ -217,7 +222,7 @@ impl Table {
                 }
             });
         });
-        // With nothing selected, the last row is where Tab leads while the run goes on.
+        // If the tab stop is not among the displayed rows, the last row takes over.
         follow(move || {
             let last = self.part.with(|part| part.rows.last().map(|row| row.event));
             let is_there = self.stop.with_untracked(|stop| {
@@ -229,7 +234,8 @@ impl Table {
         });
     }
 
-    /// Up, down, first and last among the rows; left and right among a row's event and its causes.
+    /// Handles a key press in the table. Up, Down, Home, End and the page keys move between rows. Left and
+    /// Right move between a row's event and its causes.
     fn on_key(self, event: &KeyboardEvent) {
         if event.ctrl_key() || event.alt_key() || event.meta_key() || event.shift_key() {
             return;
@@ -264,7 +270,7 @@ fn row_id(event: EventId) -> String {
     format!("row-{}", event.0)
 }
 
-/// How many visible events come before this one.
+/// Returns the number of listed events before `event`.
 fn place_of(model: &Model, event: EventId) -> usize {
     screen::listed_events(model).take_while(|other| *other < event).count()
 }
@@ -279,7 +285,7 @@ fn related(relation: Relation) -> El {
     el("span").class(class).text(says)
 }
 
-/// Moves the focus among the buttons of the row in which it is.
+/// Moves the focus by `by` buttons within the current row.
 fn along_row(event: &KeyboardEvent, by: i32) {
     let Some(focused) = event.target().and_then(|target| target.dyn_into::<HtmlElement>().ok()) else {
         return;

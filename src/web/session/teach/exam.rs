@@ -1,6 +1,6 @@
-//! Exams for the room: those that this browser keeps, their list and their files.
+//! Printed classroom exams: storing them in this browser, listing them, and saving and opening their files.
 //!
-//! An address has only an exam's number in this browser, since browsers print the address in the margin.
+//! A URL contains only an exam's local number, because browsers print the URL in the page margin.
 
 mod form;
 mod pages;
@@ -21,17 +21,17 @@ use crate::session::browser::drops;
 use crate::session::page::Page;
 use crate::shell::address;
 
-/// How the name of an exam's setting begins. Its number follows.
+/// The prefix of an exam's storage key. The exam's number follows it.
 const ROOM_EXAM: &str = "room-exam-";
 
-/// Likewise for the setting that is there once the exam has a file.
+/// The prefix of the storage key that records that an exam has been saved to a file.
 const ROOM_SAVED: &str = "room-saved-";
 
-/// The largest file that may be an exam, in bytes.
+/// The maximum size of an exam file, in bytes.
 const MAX_FILE: f64 = 8_192.0;
 
 thread_local! {
-    /// Why the last file or exam was refused.
+    /// The reason why the last file or exam was rejected.
     static REFUSAL: ArcRwSignal<String> = ArcRwSignal::new(String::new());
 }
 
@@ -39,7 +39,7 @@ fn link(to: Teaching) -> El {
     el("a").attr("href", &Route::Teach(to).to_fragment())
 }
 
-/// The link from the page for teachers.
+/// Builds the link from the teacher page to the exams.
 pub fn invitation() -> El {
     link(Teaching::Exams)
         .class("to-exam")
@@ -50,7 +50,8 @@ fn stored(number: u32) -> Option<RoomExam> {
     RoomExam::read(&storage::setting(&format!("{ROOM_EXAM}{number}"))?).ok()
 }
 
-/// The numbers that are taken. A removed exam keeps its own, so that no address leads to another exam's key.
+/// Returns the exam numbers in use. A removed exam's number is not reused, so that an old URL never opens
+/// another exam's answer key.
 fn numbers() -> impl DoubleEndedIterator<Item = u32> {
     1..=storage::names(ROOM_EXAM).len() as u32
 }
@@ -70,7 +71,7 @@ fn refuse(why: String) {
     address::go(&Route::Teach(Teaching::Exams).to_fragment());
 }
 
-/// Opens the files that are exams, and returns the others.
+/// Opens those `files` that are exams, and returns the rest.
 pub async fn take(files: Vec<File>) -> Vec<File> {
     let mut others = Vec::new();
     for file in files {
@@ -103,7 +104,7 @@ fn save(number: u32, exam: &RoomExam) -> El {
     button("link", move || download(number, &exam)).text(say!("room.save"))
 }
 
-/// What a print is called.
+/// Returns the display name of an exam printout: the sheets or the answer key.
 pub fn name(print: Print) -> &'static str {
     if print == Print::Key { paper::name(print) } else { say!("room.sheets") }
 }
@@ -112,7 +113,7 @@ fn summary(exam: &RoomExam) -> String {
     say!("room.summary", problems = exam.tasks(), points = exam.points(), variants = exam.seeds.len())
 }
 
-/// The stored exams, newest first, and the form for a new one.
+/// Builds the exams page: the form for a new exam, and the stored exams, newest first.
 pub fn view(page: Page, title: El) -> El {
     let removed = RwSignal::new(());
     on_cleanup(|| REFUSAL.with(|refusal| refusal.update_untracked(String::clear)));

@@ -1,4 +1,5 @@
-//! Buttons above the canvas, for fingers, keys and screen readers: the cards, the messages and their arrivals.
+//! Elements over the canvas that make node cards, messages and arrivals accessible by touch, keyboard and
+//! screen reader.
 
 use lightcone_app::badge::Badge;
 use lightcone_app::subject::Subject;
@@ -17,15 +18,17 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::pictures::menus::Target;
 
-/// With more cards or messages than this, none has a button; the canvas still takes taps.
+/// The maximum numbers of cards and of messages that get buttons. Above the limit none do, but the canvas
+/// still handles taps.
 const MAX_CARDS: usize = 16;
 const MAX_MESSAGES: usize = 60;
-/// How many presses of a key delay a message by the whole window.
+/// The number of key presses that delay a message by the whole visible time range.
 const KEY_STEPS: f64 = 40.0;
-/// The side of an arrival's grip. It covers the arrowhead too, or a finger's drag from there would scroll the page.
+/// The size of the drag handle at a message's arrival, in pixels. It also covers the arrowhead, where a touch
+/// drag would otherwise scroll the page.
 const GRIP: f64 = 52.0;
 
-/// What a target stands for.
+/// The item in the picture that a target element represents.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Kind {
     Card(NodeId),
@@ -51,7 +54,7 @@ fn cards(stage: &Stage) -> impl Iterator<Item = Placed> {
     })
 }
 
-/// A button on each message's chip, or else on its arrow, and a grip at each arrival that can be delayed.
+/// Lays out a button on each message's label or arrow, and a drag handle at each arrival that can be delayed.
 fn messages(stage: &Stage, model: &Model) -> Vec<Placed> {
     let (picture, trace) = (&stage.picture, model.trace());
     let is_crowded = picture.arrows.len() > MAX_MESSAGES && !tap_loses(model);
@@ -61,7 +64,7 @@ fn messages(stage: &Stage, model: &Model) -> Vec<Placed> {
     let mut all: Vec<Placed> = Vec::new();
     let mut arrows: Vec<_> =
         picture.arrows.iter().filter(|it| it.is_whole() && it.message.index() < trace.messages()).collect();
-    // In the order of sending, which a loss does not change: a button that is moved in the document loses the focus.
+    // Sort by send order, which a loss does not change, because moving a button in the DOM loses its focus.
     arrows.order_by_key(|it| (it.message.index(), it.copy));
     for arrow in arrows {
         let name = trace.message_ref(arrow.message, arrow.copy);
@@ -69,7 +72,7 @@ fn messages(stage: &Stage, model: &Model) -> Vec<Placed> {
             continue;
         }
         if arrow.received.is_some() && picture.frame.axis == Axis::TrueTime {
-            // An arrival that shares a mark with others has no dot.
+            // An arrival that is merged with other events has no dot of its own.
             let dot = picture.dots.iter().find(|dot| Some(dot.event) == arrow.received);
             all.push(Placed {
                 kind: Kind::Arrival(name),
@@ -99,7 +102,8 @@ fn messages(stage: &Stage, model: &Model) -> Vec<Placed> {
 }
 
 impl Diagram {
-    /// All targets. The messages share one tab stop, and arrow keys lead from one to the next.
+    /// Builds the target elements for all cards and messages. The messages share one tab stop, and the arrow
+    /// keys move between them.
     pub(super) fn targets(self) -> El {
         let all = Memo::new(move || {
             self.painted.track();
@@ -182,7 +186,7 @@ impl Diagram {
                         self.message_key(&event, name, &names.get_untracked());
                     })
                     .on("click", move |click: MouseEvent| {
-                        // The picture has taken the clicks of a pointer already.
+                        // Pointer clicks have already been handled by the picture.
                         if click.detail() == 0 {
                             let place = own.raw().get_bounding_client_rect();
                             self.menus.tap_message(name, None, (place.left(), place.bottom()));
@@ -205,8 +209,8 @@ impl Diagram {
         target
     }
 
-    /// Opens a card's menu at a place of the window. The Lab's inspector shows the node as well. Beside hand
-    /// controls it only chooses the node.
+    /// Opens the menu of a node's card at the given window position. In the Lab this also selects the node
+    /// for the inspector. With manual controls, it is handled as a tap on the node instead.
     pub(super) fn open_card(self, node: NodeId, (x, y): (f64, f64)) {
         if self.page.read(Model::is_by_hand) {
             return crate::session::lesson::guided::tap_node(self.page, node);
@@ -222,7 +226,8 @@ impl Diagram {
         self.menus.open(target, x, y);
     }
 
-    /// An arrow key leads to another message, and with Shift moves this one's arrival.
+    /// Handles a key press on a message's button. An arrow key focuses another message or, with Shift,
+    /// changes this message's delay.
     fn message_key(self, event: &KeyboardEvent, name: MessageRef, all: &[MessageRef]) {
         let way: i8 = match event.key().as_str() {
             "ArrowRight" | "ArrowDown" => 1,
@@ -246,7 +251,8 @@ impl Diagram {
     }
 }
 
-/// Keeps Enter and Space for the button, which the picture would take to select an event.
+/// Stops Enter and Space from propagating to the picture, which would select an event instead of activating
+/// the button.
 pub(super) fn keep_activation(event: &KeyboardEvent) {
     if matches!(event.key().as_str(), "Enter" | " ") {
         event.stop_propagation();

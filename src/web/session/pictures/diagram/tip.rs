@@ -1,7 +1,7 @@
-//! The tip: all stamps of the event under the pointer or in focus.
+//! The tooltip that lists all timestamps of the hovered or focused event.
 //!
-//! It can be pointed at without going away, and Escape sends it away (WCAG 2.2, 1.4.13). Must not know how stamps are
-//! made.
+//! The tooltip can itself be hovered, and Escape dismisses it (WCAG 2.2, 1.4.13). Must not depend on how
+//! timestamps are computed.
 
 use std::time::Duration;
 
@@ -18,32 +18,33 @@ use crate::kit::el::{El, el, follow};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 
-/// How long a tip stays when the pointer has left its event, so that the pointer can reach the tip.
+/// How long the tooltip stays after the pointer leaves its event, so that the pointer can reach the tooltip.
 const LINGER: Duration = Duration::from_millis(300);
 
-/// How far a tip stands from its event, in pixels.
+/// The distance between the tooltip and its event, in pixels.
 const ASIDE: f64 = 14.0;
 
 impl Diagram {
-    /// The event whose tip is shown.
+    /// Returns the event whose tooltip is showing, if any.
     fn tipped(self) -> Option<EventId> {
         let event = self.hover.get().or_else(|| self.stop.get().filter(|_| self.is_focused.get()))?;
-        // What is selected stands in the inspector in full, and the tip would cover what it leads to.
+        // The inspector already shows the selected event in full, and the tooltip would cover that event's
+        // effects.
         (self.selected.get() != Selection::Event(event)).then_some(event)
     }
 
-    /// Whether a tip is shown.
+    /// Returns whether a tooltip is showing.
     pub(super) fn has_tip(self) -> bool {
         self.tipped().is_some()
     }
 
-    /// Sends the tip away until another event is pointed at or reached.
+    /// Hides the tooltip until another event is hovered or focused.
     pub(super) fn hide_tip(self) {
         self.hover.set(None);
         self.is_focused.set(false);
     }
 
-    /// The pointer is over an event, or over none.
+    /// Sets the hovered event. `None` hides the tooltip after a short delay.
     pub(super) fn hover_over(self, event: Option<EventId>) {
         self.pointed.set_value(event);
         if event.is_some() {
@@ -62,7 +63,7 @@ impl Diagram {
     }
 }
 
-/// The tip, where its event stands.
+/// Builds the tooltip, which is positioned next to the hovered or focused event.
 pub(super) fn tip(diagram: Diagram) -> El {
     dom::listen(&document(), "keydown", move |event: KeyboardEvent| {
         if event.key() == "Escape" {
@@ -96,7 +97,8 @@ pub(super) fn tip(diagram: Diagram) -> El {
 }
 
 impl Diagram {
-    /// Beside the event, on the side that has room; above it, so that a finger does not cover it.
+    /// Positions the tooltip beside `event`, on a side with enough space, and preferably above it so that a
+    /// finger does not cover it.
     fn place_tip(self, tip: &El, event: EventId) {
         let dot = |picture: &Picture| {
             let dot = picture.dots.iter().find(|dot| dot.event == event)?;

@@ -1,6 +1,6 @@
-//! The two small dialogs that ask for a number: how long a message is held back, and by how much a clock is off.
+//! The two small dialogs that ask for a duration: a message's delay and a clock's offset.
 //!
-//! Must not know what opens them.
+//! Must not depend on the code that opens them.
 
 use lightcone_app::{Msg, screen};
 use lightcone_engine::base::{Duration, WallReading};
@@ -14,13 +14,13 @@ use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
-/// The longest time that can be written, in seconds: far longer than any scene.
+/// The maximum duration that can be entered, in seconds. It is far longer than any scene.
 const MAX_SECONDS: f64 = 3_600.0;
 
-/// What can be chosen as a unit, in nanoseconds.
+/// The selectable time units, each with its length in nanoseconds.
 const UNITS: [(&str, f64); 3] = [("ms", 1e6), ("s", 1e9), ("µs", 1e3)];
 
-/// "Delay …"
+/// Builds the dialog that asks how long to delay a message.
 pub(super) fn delay(menus: Menus) -> El {
     let name = move || match menus.asked.get() {
         Some(Ask::Delay(name)) => Some(name),
@@ -45,7 +45,7 @@ pub(super) fn delay(menus: Menus) -> El {
     )
 }
 
-/// "Set the clock of …"
+/// Builds the dialog that asks for the offset of a node's wall clock.
 pub(super) fn clock(menus: Menus) -> El {
     let node = move || match menus.asked.get() {
         Some(Ask::Clock(node)) => Some(node),
@@ -69,17 +69,18 @@ pub(super) fn clock(menus: Menus) -> El {
     )
 }
 
-/// What stands in such a dialog.
+/// The element id, labels and minimum value of a duration dialog.
 #[derive(Clone, Copy)]
 struct Words {
     id: &'static str,
     label: &'static str,
     primary: &'static str,
-    /// The least value, in seconds.
+    /// The minimum accepted value, in seconds.
     least: f64,
 }
 
-/// A dialog that is open while it has a title, and hands on a time in nanoseconds.
+/// Builds a dialog that is open while `title` returns a value, and passes the entered duration to `then` in
+/// nanoseconds.
 fn ask(
     menus: Menus,
     words: Words,
@@ -111,7 +112,7 @@ fn ask(
         let unit = chosen.cast::<HtmlSelectElement>().map(|unit| unit.value()).unwrap_or_default();
         match nanos(&text, &unit, words.least) {
             Ok(nanos) => {
-                // What was asked for is forgotten when the dialog closes.
+                // Call `then` first, because closing the dialog clears its target.
                 then(nanos);
                 close();
             }
@@ -159,7 +160,7 @@ fn ask(
     dialog
 }
 
-/// What was written, in nanoseconds, or what is wrong with it.
+/// Parses `text` as a duration in `unit` and returns it in nanoseconds, or returns an error message.
 fn nanos(text: &str, unit: &str, least: f64) -> Result<f64, String> {
     let scale = UNITS.iter().find(|(name, _)| *name == unit).map_or(1e9, |(_, scale)| *scale);
     let range = if least < 0.0 { say!("ask.signed-range") } else { say!("ask.range") };

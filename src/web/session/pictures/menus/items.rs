@@ -1,6 +1,7 @@
-//! What stands in each menu, and whether it can be done now.
+//! The items of each context menu, and whether they are currently enabled.
 //!
-//! The run itself is asked what can be done: the menus know no rule. Must not know how a menu is shown.
+//! The engine decides which acts are possible, so the menus contain no rules. Must not depend on how a menu
+//! is displayed.
 
 use lightcone_app::subject::Subject;
 use lightcone_app::{Model, Msg, NetworkMsg, Selection, Sight, ViewAs, ViewMsg, message_named, screen};
@@ -11,18 +12,18 @@ use super::{Ask, Menus, Target};
 use crate::kit::menu::Item;
 use crate::kit::words::say;
 
-/// What a menu is called and says of what it was opened for.
+/// The accessible name and the heading of a context menu.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Words {
-    /// The menu's name in speech.
+    /// The menu's name for screen readers.
     pub(super) name: String,
-    /// What it was opened for.
+    /// The name of the menu's target.
     pub(super) title: String,
-    /// A line about it.
+    /// A one-line description of the menu's target.
     pub(super) what: String,
 }
 
-/// The words at the head of a menu.
+/// Returns the accessible name and heading of the menu for `target`.
 pub(super) fn words(menus: Menus, target: Target) -> Words {
     menus.page.read(|model| match target {
         Target::Packet(name) => {
@@ -42,7 +43,7 @@ pub(super) fn words(menus: Menus, target: Target) -> Words {
         }
         Target::Node(node) => {
             let title = model.shown_name(node).to_owned();
-            // How a node is, only the observer outside knows.
+            // Only the outside observer knows a node's status.
             let status = match model.engine().status(node) {
                 _ if model.view.view_as != ViewAs::Outside => "",
                 NodeStatus::Up => say!("node.is-running"),
@@ -73,7 +74,7 @@ pub(super) fn words(menus: Menus, target: Target) -> Words {
     })
 }
 
-/// The items of a menu.
+/// Returns the items of the menu for `target`.
 pub(super) fn items(menus: Menus, target: Target) -> Vec<Item> {
     match target {
         Target::Packet(name) => of_packet(menus, name),
@@ -85,7 +86,7 @@ pub(super) fn items(menus: Menus, target: Target) -> Vec<Item> {
     }
 }
 
-/// An act, which is disabled while the run says that it cannot be done.
+/// Creates a menu item that applies `act`. It is disabled if the engine would reject the act.
 fn act(menus: Menus, name: impl Into<String>, act: Act) -> Item {
     let is_possible = menus.page.read(|model| model.engine().check(&act).is_ok());
     Item::when(is_possible, name, move || menus.page.send(Msg::Act(act.clone())))
@@ -105,7 +106,7 @@ fn select(menus: Menus, selection: Selection) -> Item {
     })
 }
 
-/// Everything that can be done to a lane; what can be done to its node is a menu further.
+/// Returns the items of a lane's menu. The actions on its node are in a submenu.
 fn of_lane(menus: Menus, node: NodeId) -> Vec<Item> {
     let page = menus.page;
     let look = move |name: String, is_possible: bool, change: ViewMsg| {
@@ -218,7 +219,7 @@ fn of_node(menus: Menus, node: NodeId) -> Vec<Item> {
     items
 }
 
-/// The groups that are parted from the others now.
+/// Returns the groups of nodes that are currently partitioned from the rest.
 pub(crate) fn groups(model: &Model) -> Vec<Vec<NodeId>> {
     let spans = model.trace().spans();
     let open = spans.filter(|span| span.kind == SpanKind::Partition && span.to.is_none());
@@ -228,7 +229,7 @@ pub(crate) fn groups(model: &Model) -> Vec<Vec<NodeId>> {
     groups
 }
 
-/// What joining a group with the others is called.
+/// Returns the label for the action that heals the partition of `group`.
 pub(crate) fn join_name(model: &Model, group: &[NodeId]) -> String {
     match group {
         [a, b, c, _, ..] => {
@@ -266,7 +267,7 @@ fn of_link(menus: Menus, a: NodeId, b: NodeId) -> Vec<Item> {
     let way =
         |from, to| menus.page.read(|model| format!("{} → {}", model.shown_name(from), model.shown_name(to)));
     let cut = |from, to, one_way| Act::Cut { from, to, one_way };
-    // A cut is healed by the same ends in the same order.
+    // Healing a cut requires the same endpoints in the same order.
     let heal = |from, to| Act::Heal { from, to };
     let is_from_b = menus.page.read(|model| model.engine().check(&heal(a, b)).is_err());
     let heal = if is_from_b { heal(b, a) } else { heal(a, b) };

@@ -1,4 +1,5 @@
-//! The keys of the world view, which is one stop of Tab: arrows lead to the nearest thing that way.
+//! Keyboard navigation in the world view. The view is a single tab stop, and each arrow key moves to the
+//! nearest item in its direction.
 
 use lightcone_diagram::Hit;
 use lightcone_diagram::network::World;
@@ -14,7 +15,7 @@ use crate::kit::keys::{self, Command, Place};
 use crate::kit::prelude::*;
 
 impl Network {
-    /// A key was pressed with the focus in the map.
+    /// Handles a key press while the world view has the focus.
     pub(super) fn on_key(self, event: &KeyboardEvent) {
         let is_choosing = self.menus.group.with_untracked(Option::is_some);
         if is_choosing && event.key() == "Escape" {
@@ -32,19 +33,20 @@ impl Network {
             Some(Command::Select) => target.into_iter().for_each(|(hit, at)| self.tap(hit, at.x, at.y, None)),
             Some(Command::Menu) => target.into_iter().for_each(|(hit, at)| self.open(hit, at.x, at.y)),
             Some(Command::Partition) => self.begin_partition(),
-            // All others belong elsewhere.
+            // Other commands are handled elsewhere.
             _ => return,
         }
         event.prevent_default();
     }
 
-    /// Moves the focus to the nearest thing in a direction. `turn` gives how far ahead and how far aside a place is.
+    /// Moves the focus to the nearest item in one direction. `turn` converts an (x, y) offset to its forward
+    /// and sideways components.
     fn walk(self, turn: fn(f64, f64) -> (f64, f64)) {
         let to = self.world.with_untracked(|world| {
             let here = place_of(world, self.stop.get_untracked()?)?;
             let cost = |(thing, at): (Hit, Point)| {
                 let (ahead, aside) = turn(at.x - here.x, at.y - here.y);
-                // What lies more to the side than ahead is reached by another key.
+                // An item that is much further sideways than ahead is left to another arrow key.
                 (ahead > 0.5 && aside.abs() <= ahead * 2.0).then_some((ahead + 2.0 * aside.abs(), thing))
             };
             things(world).filter_map(cost).min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, thing)| thing)
@@ -55,7 +57,7 @@ impl Network {
         }
     }
 
-    /// Puts the focus where Tab would lead.
+    /// Focuses the item that is the world view's tab stop.
     pub(super) fn focus_stop(self) {
         let stop = self.stop.try_get_untracked().flatten();
         let element = stop.and_then(|stop| document().get_element_by_id(&id_of(stop)));
@@ -64,9 +66,10 @@ impl Network {
         }
     }
 
-    /// Tab always leads to something that is there. What had the focus and is gone hands it on, to what is nearest.
+    /// Installs an effect that keeps the tab stop on an existing item. If the focused item disappears, the
+    /// nearest one gets the focus.
     pub(super) fn keep_stop(self) {
-        // Before anything had its place, the first thing is as good as any.
+        // Until there is a previous position, the first item is as good as any.
         let mut last = None::<Point>;
         follow(move || {
             let (found, nearest) = self.world.with(|world| {
@@ -88,15 +91,15 @@ impl Network {
     }
 }
 
-/// Whether the focus is on a thing that is gone from the picture: its element may have been taken out of the
-/// document already, or is about to be.
+/// Returns whether the focus was on `gone`, an item that has left the picture. Its element may or may not
+/// have been removed yet.
 fn is_focus_lost(gone: Hit) -> bool {
     let body = document().body();
     let is_it = |active: Element| active.id() == id_of(gone) || body.is_some_and(|body| *body == active);
     document().active_element().is_none_or(is_it)
 }
 
-/// All that can have the focus, and where it is.
+/// Returns all focusable items with their positions.
 fn things(world: &World) -> impl Iterator<Item = (Hit, Point)> + '_ {
     let nodes = world.picture.nodes.iter().map(|mark| (Hit::Node(mark.node), mark.at));
     let packets = world.picture.packets.iter().map(|mark| (mark.hit, mark.at));

@@ -1,6 +1,7 @@
-//! The bar that takes the head's place while the nodes of one side of a partition are chosen.
+//! The bar that replaces the world view's toolbar while the user selects the nodes on one side of a
+//! partition.
 //!
-//! Must not know how nodes are chosen.
+//! Must not depend on how nodes are selected.
 
 use lightcone_app::lab::partition;
 use lightcone_engine::base::NodeId;
@@ -14,12 +15,13 @@ use crate::kit::words::say;
 use crate::session::page::Page;
 use crate::session::pictures::menus::Menus;
 
-/// What can be cut, in the order of the combobox.
+/// Returns the labels of the traffic directions that a partition can block, in the order of the drop-down
+/// list.
 fn cuts() -> [&'static str; 3] {
     [say!("partition.both"), say!("partition.out"), say!("partition.in")]
 }
 
-/// The bar, hidden while nothing is chosen.
+/// Builds the partition bar, which is hidden unless a group is being selected.
 pub(super) fn bar(page: Page, menus: Menus) -> El {
     let chosen = move || menus.group.get().map(|group| group.into_iter().collect::<Vec<NodeId>>());
     let says = move || {
@@ -58,7 +60,8 @@ pub(super) fn bar(page: Page, menus: Menus) -> El {
         .child(button("", move || leave(menus)).text(say!("partition.cancel")))
 }
 
-/// What is done to a group. To lose what it receives is to lose what all others send to it.
+/// Returns the act that partitions `group` in the direction with index `way`. Incoming traffic is blocked by
+/// blocking the other nodes' outgoing traffic.
 fn act(group: Vec<NodeId>, way: i32, nodes: usize) -> Act {
     match way {
         0 => Act::Partition { group, one_way: false },
@@ -70,7 +73,7 @@ fn act(group: Vec<NodeId>, way: i32, nodes: usize) -> Act {
     }
 }
 
-/// The head comes back, and with it the button that the bar was opened by.
+/// Closes the partition bar and returns the focus to the *Partition* button.
 fn leave(menus: Menus) {
     menus.leave_group();
     dom::when_settled(|| {

@@ -1,5 +1,5 @@
-//! The world view's text twin: an unpainted SVG element with a name for each thing in the picture, which takes the
-//! pointer and the focus.
+//! The world view's accessibility layer: an invisible SVG with a named element for each item in the picture.
+//! It receives pointer events and the focus.
 
 use lightcone_diagram::Hit;
 use lightcone_diagram::network::{LinkState, World};
@@ -15,21 +15,22 @@ use crate::kit::el::{El, follow, svg};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
-/// Something that can be acted on.
+/// An interactive item in the world view.
 #[derive(Clone, PartialEq)]
 struct Target {
     hit: Hit,
     class: &'static str,
     name: String,
-    /// The middle of its shape, in whole pixels.
+    /// The centre of the target's shape, in whole pixels.
     at: (i32, i32),
-    /// Its shape round that point, as SVG writes paths.
+    /// The target's outline as SVG path data, relative to `at`.
     shape: String,
-    /// Whether it is chosen, while a group is being chosen.
+    /// Whether this node is in the partition group being selected. `None` for other targets, or outside such
+    /// a selection.
     is_chosen: Option<bool>,
 }
 
-/// Links, nodes, crosses and chips, from the lowest to the uppermost.
+/// Returns the targets for links, nodes, lost messages and packets, in back-to-front order.
 fn all(world: &World, is_choosing: bool) -> Vec<Target> {
     let boxed = |hit: Hit, class, name: &str, at: Point| {
         let (width, height) = world.extent(hit);
@@ -61,7 +62,8 @@ fn all(world: &World, is_choosing: bool) -> Vec<Target> {
     links.chain(nodes).chain(losses).chain(packets).collect()
 }
 
-/// The names of what is only to be looked at: the whole, partitions, agencies, queues and handovers.
+/// Returns the accessible names of the non-interactive items: the whole picture, partitions, agencies, queues
+/// and handovers.
 fn remarks(world: &World) -> Vec<String> {
     let picture = &world.picture;
     let handovers = picture.links.iter().filter(|link| link.state == LinkState::Coming).map(|it| &it.name);
@@ -71,7 +73,7 @@ fn remarks(world: &World) -> Vec<String> {
 }
 
 impl Network {
-    /// The targets, in the pixels of their box.
+    /// Builds the SVG layer of targets, whose coordinates are the pixels of its container.
     pub(super) fn targets(self, size: dom::Size) -> El {
         let remark = |row: RwSignal<(usize, String)>| {
             svg("g").attr("role", "img").attr_by("aria-label", move || Some(row.get().1))
@@ -95,7 +97,7 @@ impl Network {
                 self.open(hit, x, y);
             }
         });
-        // One listener for all: packets come and go many times a second.
+        // Use one delegated listener, because packets appear and disappear many times a second.
         map.on("keydown", move |event: KeyboardEvent| self.on_key(&event))
             .on("focusin", move |event: FocusEvent| {
                 if let Some((hit, _)) = target_of(&event).filter(|(hit, _)| !matches!(hit, Hit::Link(_))) {
@@ -109,11 +111,11 @@ impl Network {
             })
     }
 
-    /// What a click means, and where its menu would open.
+    /// Returns the item that a click hit, and the window position at which its menu would open.
     fn pointed(self, event: &MouseEvent) -> Option<(Hit, f64, f64)> {
         let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
         if (x, y) == (0.0, 0.0) {
-            // Screen readers click without a place.
+            // Clicks from screen readers have no coordinates.
             return target_of(event).map(|(hit, middle)| (hit, middle.x, middle.y));
         }
         let frame = event.current_target()?.dyn_into::<Element>().ok()?.parent_element()?;
@@ -151,7 +153,7 @@ impl Network {
     }
 }
 
-/// The id of a target's element.
+/// Returns the element id of the target for `hit`.
 pub(super) fn id_of(hit: Hit) -> String {
     match hit {
         Hit::Node(node) => format!("node-{}", node.0),
@@ -161,7 +163,7 @@ pub(super) fn id_of(hit: Hit) -> String {
     }
 }
 
-/// The target of an event, and its middle in the window.
+/// Returns the item that a DOM event targets, and its centre in window coordinates.
 pub(super) fn target_of(event: &Event) -> Option<(Hit, Point)> {
     let element = event.target()?.dyn_into::<Element>().ok()?;
     let id = element.id();
