@@ -1,5 +1,5 @@
-//! Why a file holds no event that could be read: the format that came closest, the first line that did not fit, and the way
-//! out.
+//! Error messages for files without readable events. They name the closest format and the first offending
+//! line, and suggest a fix.
 
 use std::collections::BTreeSet;
 
@@ -14,7 +14,7 @@ use crate::readers::jepsen::textbook;
 use crate::readers::packet_capture;
 use crate::text::{Part, Text, phrase};
 
-/// What a file of a known format lacks; `unread` are the lines that were no events.
+/// Builds the error for a file that matches `format` but has no events. `unread` lists its unparsed lines.
 pub(crate) fn closest(text: &Text<'_>, format: &Format, options: &Options, unread: &Unread) -> BadLog {
     if options.parser.is_none() && NO_SPANS.iter().any(|name| text.head().contains(name)) {
         return BadLog(
@@ -41,7 +41,7 @@ pub(crate) fn closest(text: &Text<'_>, format: &Format, options: &Options, unrea
     })
 }
 
-/// Members of OTLP's other signals.
+/// JSON keys that identify OTLP logs or metrics rather than spans.
 const NO_SPANS: [&str; 6] = [
     "\"resourceLogs\"",
     "\"resourceMetrics\"",
@@ -51,12 +51,13 @@ const NO_SPANS: [&str; 6] = [
     "\"scopeMetrics\"",
 ];
 
-/// The formats that are read, for a file in none of them.
+/// A summary of the supported formats, appended to the error for an unrecognised file.
 const KNOWN: &str = "What tells causes is read: vector clocks, as `host {\"host\":1}` on a line and what happened on the next, \
                      or in JSON; JSON, tables and lines that name causes or messages, as `parent=e1`; spans of OpenTelemetry, Jaeger, Zipkin and X-Ray; error traces \
                      of TLC. Other logs are read with an expression whose groups are named host, clock and event";
 
-/// Whether there is one event with lines before and behind it that are none: an example in a text, and no log.
+/// Returns whether the log has a single event with unparsed lines on both sides, which suggests an example
+/// inside a document.
 pub(crate) fn is_alone(log: &Log) -> bool {
     let [event] = log.events.as_slice() else { return false };
     let is_on =
@@ -64,7 +65,7 @@ pub(crate) fn is_alone(log: &Log) -> bool {
     is_on(u32::lt) && is_on(u32::gt)
 }
 
-/// What such a text lacks.
+/// Builds the error for a file with only one event among `others` unparsed lines.
 pub(crate) fn alone(format: &Format, line: u32, others: u32) -> BadLog {
     BadLog(format!(
         "line {line} alone looks like an event (\"{}\"), and {others} other lines do not; one event tells of no causes",
@@ -72,7 +73,7 @@ pub(crate) fn alone(format: &Format, line: u32, others: u32) -> BadLog {
     ))
 }
 
-/// Refuses Mermaid and PlantUML, whose labels could be taken for events.
+/// Rejects Mermaid and PlantUML diagrams, whose labels could be mistaken for events.
 pub(crate) fn check_no_diagram(text: &Text<'_>) -> Result<(), BadLog> {
     let Some(language) = notation::sequence::language(text.whole()) else { return Ok(()) };
     Err(BadLog(format!(
@@ -83,10 +84,11 @@ pub(crate) fn check_no_diagram(text: &Text<'_>) -> Result<(), BadLog> {
 
 const FIGURE: &str = "no event was found: this is a figure in words and no log; `lightcone draw` draws it, and on the page \"Draw\"";
 
-/// A longer text is not tried as a figure once it is read as a log.
+/// Maximum size of a parsed log, in bytes, that is also checked for being figure notation.
 const MAX_FIGURE_BYTES: usize = 1 << 16;
 
-/// Refuses a figure whose labels were taken for events, as those of `Depot -> Van: deliver parcel` are. A sender is missing then.
+/// Rejects figure notation that was misread as a log, such as `Depot -> Van: deliver parcel`. This is
+/// detected by a sender that is missing from the log's hosts.
 pub(crate) fn check_no_figure(text: &Text<'_>, log: &Log) -> Result<(), BadLog> {
     let text = Some(text.whole()).filter(|text| text.len() <= MAX_FIGURE_BYTES && text.contains("->"));
     let Some(notation::Figure { trace, .. }) = text.and_then(|text| notation::read(text).ok()) else {
@@ -97,7 +99,7 @@ pub(crate) fn check_no_figure(text: &Text<'_>, log: &Log) -> Result<(), BadLog> 
     if is_whole { Ok(()) } else { Err(BadLog(FIGURE.to_owned())) }
 }
 
-/// What is in no known format.
+/// Builds the most specific error for a text in no recognised format.
 pub(crate) fn unknown(text: &Text<'_>) -> BadLog {
     let whole = text.whole().trim_start();
     let is_figure = |read: Result<notation::Figure, _>| read.is_ok_and(|figure| figure.trace.messages() > 0);
@@ -148,7 +150,7 @@ pub(crate) fn unknown(text: &Text<'_>) -> BadLog {
     })
 }
 
-/// Whether lines are those of YAML: names with values, some of them in a list or further in.
+/// Returns whether the lines look like YAML: mostly `key: value` pairs, some of them indented or in lists.
 fn is_yaml<'a>(lines: impl Iterator<Item = &'a str>) -> bool {
     let (mut all, mut named, mut nested) = (0, 0, 0);
     for line in lines.filter(|line| !line.trim_start().starts_with('#')) {
@@ -165,10 +167,11 @@ fn is_yaml<'a>(lines: impl Iterator<Item = &'a str>) -> bool {
     nested > 1 && named * 10 >= all * 9
 }
 
-/// What stands in lines of programs; `for` and `if` begin lines of prose as well.
+/// Characters that indicate source code. Keywords are not enough, since prose can also start with `for` or
+/// `if`.
 const SIGNS: [char; 6] = ['=', '(', '{', ';', '<', '"'];
 
-/// The first line that sends a message with a name that another had before it.
+/// Finds the first send that reuses an earlier message name. Returns its line number and the name.
 fn sent_twice<'a>(lines: impl Iterator<Item = (u32, &'a str)>) -> Option<(u32, String)> {
     let mut sent = BTreeSet::new();
     let told = |text: &'a str| phrase::told(&phrase::words(text).collect::<Vec<_>>(), |_| false);
@@ -177,7 +180,8 @@ fn sent_twice<'a>(lines: impl Iterator<Item = (u32, &'a str)>) -> Option<(u32, S
     sends.map(|(line, told)| (line, told.name.join(" "))).find(|(_, name)| !sent.insert(name.clone()))
 }
 
-/// Whether a program noted in which trace and span it was: two numbers of 16 or 32 digits, as `[web,0af7651916cd43dd,b7ad6b7169203331]`.
+/// Returns whether a line has trace and span IDs: two numbers of 16 or 32 hex digits, as in
+/// `[web,0af7651916cd43dd,b7ad6b7169203331]`.
 fn names_span(line: &str) -> bool {
     let is_id =
         |word: &&str| [16, 32].contains(&word.len()) && word.bytes().all(|byte| byte.is_ascii_hexdigit());
@@ -186,11 +190,11 @@ fn names_span(line: &str) -> bool {
         || words.iter().filter(|word| is_id(word)).count() > 1 && line.to_lowercase().contains("span")
 }
 
-/// What TLC prints where all was well.
+/// The message that TLC prints when model checking succeeds.
 const NO_ERROR: &str = "No error has been found";
 
-/// How many lines are looked at.
+/// Number of lines examined to diagnose an unrecognised file.
 const LINES_TRIED: usize = 400;
 
-/// How much of a line is shown.
+/// Maximum number of characters of a line quoted in an error message.
 const MAX_SHOWN: usize = 60;

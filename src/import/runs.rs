@@ -1,6 +1,7 @@
-//! Several runs in one file: many programs append to the log of their last run.
+//! Splits a file that contains several runs, since many programs append to their previous log.
 //!
-//! A new run begins where the first event is repeated with the clock that it had then. Within one run clocks only rise.
+//! Clocks only increase within a run, so a new run starts where the first event recurs with its original
+//! clock.
 
 use std::collections::BTreeMap;
 
@@ -11,13 +12,14 @@ use crate::limits::MAX_RUNS;
 use crate::log::Log;
 use crate::{Format, Source, Text};
 
-/// The lines on which further runs begin.
+/// Returns the line numbers at which the second and later runs start.
 pub(crate) fn begins(log: &Log) -> Vec<u32> {
     let found = if log.links.is_empty() { by_clocks(log) } else { by_times(log) };
     if found.len() < MAX_RUNS { found } else { Vec::new() }
 }
 
-/// Reads the runs that begin on the first line and on these, each by itself. Those of several files belong together by number.
+/// Splits the text at `lines` and parses each run separately. Runs are named by number, so the nth runs of
+/// several files are merged.
 pub(crate) fn read(
     text: &Text<'_>,
     lines: &[u32],
@@ -39,22 +41,22 @@ pub(crate) fn read(
     Ok(all)
 }
 
-/// A host counts from 1 again, and says what it said then. Where no such event was before, lines are merely out of order: many
-/// tools show the newest first.
+/// Finds the lines where a new run starts because a host's counter restarts at 1 with the same event text.
+/// Without such an earlier event the lines are just out of order, as when a tool lists the newest first.
 fn by_clocks(log: &Log) -> Vec<u32> {
     let mut settled = None;
     if !log.hosts.all_numbered().is_empty() {
         places::settle(settled.insert(log.clone()));
     }
     let log = settled.as_ref().unwrap_or(log);
-    // Of each host, its event that counts 1, and how far it has counted.
+    // For each host: its event with count 1, and its highest count so far.
     let mut hosts: BTreeMap<u16, (Option<usize>, u32)> = BTreeMap::new();
     let mut found = Vec::new();
     for (event, logged) in log.events.iter().enumerate() {
         let own = log.count(event as u32, logged.host);
         let is_first = own == 1 && log.clock(event).len() == 1;
         let is_again = |&(first, count): &(Option<usize>, u32)| {
-            // If its next event goes on from the old count, this 1 is a wrong number.
+            // If the host's next event continues from the old count, this 1 is just a wrong number.
             let mut later =
                 (event + 1..log.events.len()).filter(|&next| log.events[next].host == logged.host);
             count > 1
@@ -74,7 +76,8 @@ fn by_clocks(log: &Log) -> Vec<u32> {
     found
 }
 
-/// The first event comes again, and at no later time.
+/// Finds the lines where a new run starts because the first event recurs with the same or an earlier
+/// timestamp.
 fn by_times(log: &Log) -> Vec<u32> {
     let Some(first) = log.events.first().filter(|first| first.stated.is_some() && !log.links.is_unordered)
     else {

@@ -1,4 +1,4 @@
-//! What readers return, and how it becomes the named executions of an import.
+//! The output of the readers, and its conversion to the named executions of an import.
 
 use std::collections::BTreeSet;
 
@@ -9,12 +9,12 @@ use crate::graph::{assemble, links, places, rebuild};
 use crate::limits::{self, MAX_EXECUTIONS, MAX_HOSTS_BY_MESSAGES};
 use crate::log::Log;
 
-/// What a reader has read.
+/// One execution as returned by a format's reader.
 #[derive(Clone, Debug)]
 pub(crate) enum Source {
-    /// Events with clocks, whose causes are still to be found.
+    /// Parsed events whose causal graph has yet to be reconstructed.
     Log(Box<Log>),
-    /// A run, whose causes are stated.
+    /// A complete execution whose causes are already known.
     Run(Box<Execution>),
 }
 
@@ -33,7 +33,7 @@ impl Source {
         }
     }
 
-    /// Notes what is ambiguous or incomplete on a line.
+    /// Records a warning that a line is ambiguous or incomplete.
     pub(crate) fn doubt(&mut self, line: u32, why: String) {
         match self {
             Self::Log(log) => log.doubts.add(line, Some(why)),
@@ -41,7 +41,8 @@ impl Source {
         }
     }
 
-    /// Gives each event the line where it stands in the file; `lines` are those of the lines that were read.
+    /// Maps line numbers back to the original file. `lines` holds the original number of each line that was
+    /// parsed.
     pub(crate) fn renumber(&mut self, lines: &[u32]) {
         let line = |line: &mut u32| {
             let known = (*line as usize).checked_sub(1).and_then(|at| lines.get(at));
@@ -73,7 +74,7 @@ impl Source {
     }
 }
 
-/// The second half of an import: finds the causes in what was read.
+/// Reconstructs the causal graphs of the parsed logs. This is the second half of an import.
 pub(crate) fn finish(read: Result<Found, BadLog>, options: &Options) -> Result<Import, BadLog> {
     let import = read.and_then(|(format, sources)| {
         limits::check(sources.len(), MAX_EXECUTIONS, "executions")?;
@@ -81,7 +82,7 @@ pub(crate) fn finish(read: Result<Found, BadLog>, options: &Options) -> Result<I
         let executions = sources.into_iter().map(Source::execution).collect::<Result<_, _>>()?;
         Ok(Import { format: format.id, executions })
     });
-    // A refusal is one line, even where it quotes a file or an expression.
+    // Keep the error on one line, even if it quotes a file or an expression.
     import.map_err(|bad| BadLog(bad.0.replace('\n', "\\n")))
 }
 
@@ -91,7 +92,7 @@ fn execution_of(log: &mut Log) -> Result<Execution, BadLog> {
     places::settle(log);
     log.pass_midnight();
     log.name_instances();
-    // Spans have no clocks, even if none of them names another.
+    // Spans never have vector clocks, even if none of them references another.
     let has_clocks = log.links.is_empty() && !log.has_no_clocks && !log.links.is_unordered;
     let graph = if has_clocks { rebuild::rebuild_and_blame(log)? } else { links::connect(log) };
     let trace = assemble::assemble(log, &graph);
@@ -103,7 +104,8 @@ fn execution_of(log: &mut Log) -> Result<Execution, BadLog> {
     Ok(Execution { name: std::mem::take(&mut log.name), trace, remarks })
 }
 
-/// The executions that have events, each with a name of its own. Lines before the first belong to it.
+/// Drops executions without events and gives the rest unique names. Unparsed lines of a dropped execution
+/// move to the next one kept, or else the last.
 fn with_events(sources: Vec<Source>) -> Vec<Source> {
     let mut kept: Vec<Source> = Vec::new();
     let mut before = Unread::default();
@@ -123,7 +125,7 @@ fn with_events(sources: Vec<Source>) -> Vec<Source> {
     kept
 }
 
-/// Gives a name to executions without one, and different names to those that share one.
+/// Names unnamed executions, and adds a numeric suffix to duplicate names.
 fn name_apart(sources: &mut [Source]) {
     let mut taken = BTreeSet::new();
     for (place, source) in (1..).zip(sources) {
@@ -151,7 +153,7 @@ fn wanted(mut sources: Vec<Source>, options: &Options) -> Result<Vec<Source>, Ba
     Err(BadLog(format!("there is no execution {wanted:?}; choose one of {}{more}", names.join(", "))))
 }
 
-/// Notes a doubt about a whole file with its first execution that has events.
+/// Records a file-level warning on the first execution that has events.
 pub(crate) fn doubt(sources: &mut [Source], line: u32, why: String) {
     if let Some(source) = sources.iter_mut().find(|source| source.has_events()) {
         source.doubt(line, why);

@@ -1,4 +1,4 @@
-//! The text of a log, line by line, however the lines end.
+//! The decoded and normalised text of a log, with line-based access.
 
 pub(crate) mod clock;
 mod decode;
@@ -18,31 +18,32 @@ use lightcone_formats::notation::sequence;
 
 use crate::limits;
 
-/// How much of a text is looked at to see what it is, in bytes.
+/// Number of bytes at the start of a text that are examined to detect its format.
 const HEAD: usize = 1 << 14;
 
-/// A log as text, with line feeds alone between its lines; and the name of its file, if it is one of several, each of which may
-/// be that of a host.
+/// The text of a log, with line endings normalised to `\n`. For one of several files, also holds the file's
+/// name, which may identify a host.
 #[derive(Clone, Debug)]
 pub struct Text<'a>(Cow<'a, str>, Option<&'a str>);
 
-/// The beginning of a text. Its first line is looked for there, since a whole file may be one line.
+/// Returns at most the first `HEAD` bytes of a text. This bounds the search for the first line, since a whole
+/// file may be one line.
 fn head_of(text: &str) -> &str {
     &text[..text.floor_char_boundary(HEAD)]
 }
 
 impl<'a> Text<'a> {
-    /// Reads the bytes of a file. What is not UTF-8 is replaced, letter by letter: one garbled line is no reason to
-    /// refuse the others.
+    /// Decodes the bytes of a file. Invalid UTF-8 sequences are replaced, so that one corrupt line does not
+    /// invalidate the others.
     ///
     /// # Errors
-    /// A file that is no text, a damaged gzip file, or one beyond a limit.
+    /// Fails if the file is binary, is a damaged gzip file, or exceeds a limit.
     pub fn of_bytes(bytes: &'a [u8]) -> Result<Self, BadLog> {
         let text = match decode::decode(bytes)? {
             Cow::Borrowed(text) => normalised(text),
             Cow::Owned(mut text) => Cow::Owned(match normalised(&text) {
                 Cow::Owned(changed) => changed,
-                // Only a byte order mark can be missing.
+                // A borrowed result differs only by a stripped byte order mark.
                 Cow::Borrowed(rest) => {
                     let mark = text.len() - rest.len();
                     text.drain(..mark);
@@ -54,27 +55,28 @@ impl<'a> Text<'a> {
         Ok(Self(text, None))
     }
 
-    /// Takes a text as it was pasted.
+    /// Normalises an already decoded string, such as pasted text.
     pub fn new(text: &'a str) -> Self {
         Self(normalised(text), None)
     }
 
-    /// As one of several files.
+    /// Attaches the name that distinguishes this file from the others in the import.
     pub(crate) fn of_file(self, name: &'a str) -> Self {
         Self(self.0, Some(name).filter(|name| !name.is_empty()))
     }
 
-    /// What tells the file from the others, if it is one of several.
+    /// Returns the file's distinguishing name, if it is one of several files.
     pub(crate) fn file(&self) -> Option<&'a str> {
         self.1
     }
 
-    /// Its beginning, which tells one JSON from another.
+    /// Returns the start of the text, which is enough to tell JSON formats apart.
     pub(crate) fn head(&self) -> &str {
         head_of(&self.0)
     }
 
-    /// The same without what stands before all lines and says where each comes from, if there is any.
+    /// Strips the container or file prefix, such as `web-1 |`, from every line. Returns `None` unless all
+    /// non-blank lines have one.
     pub(crate) fn without_origins(&self) -> Option<Text<'static>> {
         without_origin(self.head().lines().find(|line| !line.trim().is_empty())?)?;
         let has_origins = self.0.lines().all(|line| line.trim().is_empty() || without_origin(line).is_some());
@@ -82,7 +84,7 @@ impl<'a> Text<'a> {
         has_origins.then(|| Text::of_lines(lines))
     }
 
-    /// The same without the times with which most of its lines begin, if they do.
+    /// Strips the leading timestamp from each line. Returns `None` unless most lines have one.
     pub fn without_times(&self) -> Option<Text<'static>> {
         let lines = || self.0.lines().filter(|line| !line.trim().is_empty());
         let timed = lines().filter(|line| times::leading(line).is_some()).count();
@@ -90,50 +92,51 @@ impl<'a> Text<'a> {
         (timed * 2 > lines().count()).then(|| Text::of_lines(untimed))
     }
 
-    /// The same with other lines, as many.
+    /// Returns a copy with `change` applied to each line.
     pub(crate) fn with_lines(&self, change: impl FnMut(&str) -> String) -> Self {
         self.with_whole(join(self.0.lines().map(change)))
     }
 
-    /// Another text of the same file.
+    /// Returns a text with new contents and the same file name.
     pub(crate) fn with_whole(&self, whole: String) -> Self {
         Self(Cow::Owned(whole), self.1)
     }
 
-    /// The lines from one to another, which is left out.
+    /// Returns the lines in the 1-based range `from..to`.
     pub(crate) fn part(&self, from: u32, to: u32) -> Text<'a> {
         let lines = Part::whole(self).lines().filter(|(line, _)| (from..to).contains(line));
         self.with_whole(join(lines.map(|(_, line)| line)))
     }
 
-    /// These lines.
+    /// Creates a text by joining lines.
     pub(crate) fn of_lines(lines: impl IntoIterator<Item: AsRef<str>>) -> Text<'static> {
         Text(Cow::Owned(join(lines)), None)
     }
 
-    /// The first line with bytes that decoding had to replace.
+    /// Returns the number of the first line in which decoding replaced invalid bytes.
     pub(crate) fn first_garbled_line(&self) -> Option<u32> {
-        // A borrowed text was UTF-8 as it stood.
+        // Borrowed text was already valid UTF-8.
         let Cow::Owned(text) = &self.0 else { return None };
         Some(1 + lines_in(&text[..text.find(char::REPLACEMENT_CHARACTER)?]))
     }
 
-    /// How many lines it has.
+    /// Returns the number of lines.
     pub(crate) fn lines(&self) -> u32 {
         lines_in(&self.0) + u32::from(!self.0.ends_with('\n'))
     }
 
-    /// All of it.
+    /// Returns the entire text.
     pub fn whole(&self) -> &str {
         &self.0
     }
 }
 
-/// How long the name of a file may be, and a line behind it.
+/// Length limit for the file name in a `grep` prefix, in bytes. `MAX_ORIGIN` limits the whole line.
 const MAX_NAME: usize = 1 << 10;
 const MAX_ORIGIN: usize = 1 << 16;
 
-/// A line that `grep` found, behind the name of its file, as `run.log:`, or `run.log:7:` with the number of the line.
+/// Splits a line of `grep` output, prefixed with `run.log:` or `run.log:7:`, into the file name and the
+/// original line.
 pub(crate) fn origin(line: &str) -> Option<(&str, &str)> {
     let (file, rest) =
         line.split_once(':').filter(|(file, _)| file.len() < MAX_NAME && line.len() < MAX_ORIGIN)?;
@@ -145,15 +148,15 @@ pub(crate) fn origin(line: &str) -> Option<(&str, &str)> {
     }
     let is_number = |text: &str| !text.is_empty() && text.bytes().all(|it| it.is_ascii_digit());
     let behind = rest.split_once(':').filter(|(number, _)| is_number(number)).map(|(_, behind)| behind);
-    // `10:00:01` is a time.
+    // `10:00:01` is a time, not a line number.
     let is_time = times::leading(rest).is_some() && behind.is_some_and(|it| times::leading(it).is_none());
     let own = behind.filter(|_| !is_time).unwrap_or(rest);
-    // `node.go:33: ` is a place in a program.
+    // `node.go:33: ` is a source location, not a `grep` prefix.
     (!own.starts_with(' ') && !own.is_empty()).then_some((file, own))
 }
 
-/// A line without where it comes from: `docker compose` writes the name of a container before it, as `web-1  | `, and
-/// `grep -n` that of the file with the number of the line, as `run.log:7:`.
+/// Strips the prefix added by `docker compose` (`web-1  | `) or `grep -n` (`run.log:7:`). Returns `None` if
+/// the line has neither.
 pub(crate) fn without_origin(line: &str) -> Option<&str> {
     if let Some((file, rest)) = line.split_once(':')
         && file.contains(['.', '/'])
@@ -171,7 +174,8 @@ pub(crate) fn without_origin(line: &str) -> Option<&str> {
     (name.ends_with(' ') && is_name(name.trim_end())).then(|| rest.strip_prefix(' ').unwrap_or(rest))
 }
 
-/// Joins lines without holding a list of them, which for short lines is many times the text.
+/// Joins lines without collecting them first, since a list of short lines would be many times larger than the
+/// text.
 fn join(lines: impl IntoIterator<Item: AsRef<str>>) -> String {
     let mut whole = String::new();
     for line in lines {
@@ -182,14 +186,14 @@ fn join(lines: impl IntoIterator<Item: AsRef<str>>) -> String {
     whole
 }
 
-/// Without the mark of byte order and the colours of a terminal, and with line feeds alone. A carriage return that ends no
-/// line belongs to its line.
+/// Removes a byte order mark, terminal colours and common margin, and converts line endings to `\n`. A
+/// carriage return that does not end a line is kept.
 fn normalised(text: &str) -> Cow<'_, str> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let mut text = Cow::Borrowed(text);
     let is_plain = !text.as_bytes().chunks(1 << 12).any(has_return_or_escape);
     if !is_plain && text.contains('\r') {
-        // Old programs end lines with it alone.
+        // Old programs end lines with a lone carriage return.
         let end = if text.contains('\n') { "\r\n" } else { "\r" };
         text = Cow::Owned(text.replace(end, "\n"));
     }
@@ -199,7 +203,8 @@ fn normalised(text: &str) -> Cow<'_, str> {
     without_margin(&text).map_or(text, Cow::Owned)
 }
 
-/// Looks at eight bytes at a time, with the test for a zero byte of Warren, *Hacker's Delight*, 6-1.
+/// Returns whether `bytes` contains a carriage return or an escape character. Checks eight bytes at a time
+/// with the zero-byte test from Warren, *Hacker's Delight*, 6-1.
 #[inline(never)]
 fn has_return_or_escape(bytes: &[u8]) -> bool {
     const ONES: u64 = u64::MAX / 0xff;
@@ -211,13 +216,13 @@ fn has_return_or_escape(bytes: &[u8]) -> bool {
     words.fold(0, |all, word| all | marks(word)) & (ONES << 7) != 0
 }
 
-/// Without what stands before all lines of a text that was quoted or moved in, and without the fences of Markdown and the comments
-/// around JSON. As many lines are left.
+/// Removes common indentation or `> ` quoting, Markdown fences, or comments before JSON, preserving line
+/// numbers. Returns `None` if there is nothing to remove.
 fn without_margin(text: &str) -> Option<String> {
     let first = head_of(text).lines().find(|line| !line.trim().is_empty())?;
     let is_fence = |line: &str| line.starts_with("```");
     let is_comment = |line: &str| line.trim().is_empty() || line.starts_with(['#', '/']);
-    // A fence says where a diagram ends.
+    // Keep the fences around a diagram, since they mark where it ends.
     if is_fence(first) && !sequence::has_head(text) {
         return Some(join(text.split('\n').map(|line| if is_fence(line) { "" } else { line })));
     }
@@ -237,10 +242,10 @@ fn without_margin(text: &str) -> Option<String> {
     (!margin.is_empty() && lines().all(|line| line.is_some())).then(|| join(lines().flatten()))
 }
 
-/// What comes before each order to a terminal.
+/// The character that starts an ANSI escape sequence.
 const ESCAPE: char = '\u{1b}';
 
-/// A terminal is told its colours between the lines' own letters: `\u{1b}[31m`.
+/// Removes ANSI escape sequences such as `\u{1b}[31m`.
 fn without_colours(text: &str) -> String {
     let mut parts = text.split(ESCAPE);
     let mut plain = parts.next().unwrap_or_default().to_owned();
@@ -251,7 +256,7 @@ fn without_colours(text: &str) -> String {
     plain
 }
 
-/// A part of a log and the number of its first line, counted from 1.
+/// A slice of a log's text, with the 1-based number of its first line.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Part<'a> {
     pub(crate) text: &'a str,
@@ -263,7 +268,7 @@ impl<'a> Part<'a> {
         Self { text: text.whole(), line: 1 }
     }
 
-    /// The lines and their numbers. A line feed at the end begins no further line.
+    /// Iterates over (line number, line) pairs. A trailing newline does not start another line.
     pub(crate) fn lines(self) -> impl Iterator<Item = (u32, &'a str)> + Clone {
         let text = self.text.strip_suffix('\n').unwrap_or(self.text);
         let lines = (!self.text.is_empty()).then(|| text.split('\n'));
@@ -271,7 +276,7 @@ impl<'a> Part<'a> {
     }
 }
 
-/// How many line feeds there are in a text.
+/// Counts the newline characters in a text.
 pub(crate) fn lines_in(text: &str) -> u32 {
     text.bytes().filter(|&byte| byte == b'\n').count() as u32
 }

@@ -1,15 +1,16 @@
-//! Spans of distributed tracing: pieces of work that have a beginning, an end and a parent, whatever tool wrote them.
+//! A tool-independent model of distributed tracing spans: units of work with a start, an end and a parent.
 //!
-//! A span is two events of its service, its beginning and its end, or one if it takes no time. What orders them:
+//! A span becomes two events on its service, a start and an end, or one event if it has no duration. These
+//! relations order the events:
 //!
-//! | relation | order | source |
+//! | Relation | Ordering | Source |
 //! |---|---|---|
-//! | parent, `CHILD_OF` | it begins after its parent began; a server ends before the client that is its parent | OpenTracing |
-//! | `FOLLOWS_FROM` | it begins after the other began, which does not wait for it | OpenTracing |
-//! | link | it ends after the other began: a link may be added at any time before the end | OpenTelemetry, Trace API |
-//! | a server with its client's id | it begins after the client began, and ends before it | Zipkin, `SpanNode` |
+//! | parent, `CHILD_OF` | the span starts after its parent starts; a server ends before its parent client | OpenTracing |
+//! | `FOLLOWS_FROM` | the span starts after the other starts, which does not wait for it | OpenTracing |
+//! | link | the span ends after the other starts, since a link may be added at any time | OpenTelemetry, Trace API |
+//! | a server with its client's ID | the server starts after the client starts, and ends before it | Zipkin, `SpanNode` |
 //!
-//! Hexadecimal ids are equal in either case and with any leading zeros. A span that comes twice is read once.
+//! Hexadecimal IDs are compared ignoring case and leading zeros. A duplicate span is read only once.
 
 pub(crate) mod console;
 pub(crate) mod jaeger;
@@ -30,16 +31,17 @@ use crate::text::Text;
 use crate::text::members::{each_member, string};
 use crate::text::times;
 
-/// The name of the end of a client's span is derived from that of the span with this number.
+/// The argument to `Name::derived` that turns a client span's ID into the ID of its end event.
 const ANSWER: u32 = 2;
 
-/// The host of a span that names no service.
+/// The host name used for spans without a service name.
 const NO_SERVICE: &str = "(no service)";
 
-/// What makes two spans the same: a hash of ids, host, name and part; the beginning; the end.
+/// The key for detecting duplicate spans: a hash of the IDs, host, name and kind; the start time; and the end
+/// time.
 pub(crate) type Fingerprint = [i64; 3];
 
-/// How a span refers to another.
+/// The type of a reference from one span to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Relation {
     ChildOf,
@@ -48,7 +50,8 @@ pub(crate) enum Relation {
 }
 
 impl Relation {
-    /// Of a reference type as Jaeger and OpenTelemetry write it: `FOLLOWS_FROM`, `follows_from`, `1`.
+    /// Parses a Jaeger or OpenTelemetry reference type, such as `FOLLOWS_FROM`, `follows_from` or `1`.
+    /// Defaults to `ChildOf`.
     pub(crate) fn of(text: &str) -> Self {
         let is_follows =
             ["follows_from", "1"].iter().any(|it| it.eq_ignore_ascii_case(text.trim_matches('"')));
@@ -70,20 +73,20 @@ impl<'a> Reference<'a> {
     }
 }
 
-/// What part a span has in a call.
+/// The span kind: the role of a span in a remote call.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Part {
-    /// It waits for an answer.
+    /// The span sends a request and waits for the reply.
     Client,
-    /// It gives one.
+    /// The span handles a request and replies.
     Server,
-    /// Neither, or nobody says.
+    /// Any other kind of span, or an unspecified one.
     #[default]
     Other,
 }
 
 impl Part {
-    /// As the tools write it: `SPAN_KIND_CLIENT`, `CLIENT`, `client`, `3`.
+    /// Parses a span kind in any tool's notation, such as `SPAN_KIND_CLIENT`, `CLIENT`, `client` or `3`.
     pub(crate) fn of(text: &str) -> Self {
         let word = whole(text.trim_matches('"')).rsplit(['_', '.']).next().unwrap_or_default();
         let names = [(Self::Client, ["3", "client", "exit"]), (Self::Server, ["2", "server", "entry"])];
@@ -92,25 +95,26 @@ impl Part {
     }
 }
 
-/// A span as a tool wrote it.
+/// A tracing span read from any tool's output.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Span<'a> {
     pub(crate) line: u32,
-    /// The service, and which of its machines if that is known.
+    /// The service name. `instance` identifies the service's machine, if known.
     pub(crate) host: &'a str,
     pub(crate) instance: Option<&'a str>,
     pub(crate) name: &'a str,
     pub(crate) part: Part,
     pub(crate) trace: &'a str,
     pub(crate) id: &'a str,
-    /// Whether the ids come from a guessed field, where `A` and `a` may be two.
+    /// Whether the IDs come from a heuristically chosen field, and so may be case-sensitive text rather than
+    /// hexadecimal.
     pub(crate) has_free_ids: bool,
     pub(crate) references: Vec<Reference<'a>>,
-    /// Whether it is a server's span that says that it has its client's id.
+    /// Whether this is a server span that is marked as sharing its client's ID.
     pub(crate) is_shared: bool,
-    /// Whether its status is an error.
+    /// Whether the span has an error status.
     pub(crate) has_failed: bool,
-    /// When it began and ended by the clock of its host, in nanoseconds.
+    /// The start time on the host's clock, in nanoseconds, if known.
     pub(crate) begin: Option<i64>,
     pub(crate) end: Option<i64>,
 }
@@ -136,7 +140,7 @@ impl Span<'_> {
             log.doubts
                 .add_by(self.line, || "the span ends before it begins, so its end is left out".to_owned());
         }
-        // A link to a child needs the end as an event of its own, even at the same instant.
+        // A link to a child needs a separate end event, even if the span has no duration.
         let has_links = self.references.iter().any(|it| it.relation == Relation::Link);
         let end = self.end.filter(|&end| Some(end) > begin || has_links && Some(end) == begin);
         if end.is_some() {
@@ -169,7 +173,8 @@ impl Span<'_> {
         Ok(())
     }
 
-    /// Whether the log has this span already, as when an exporter sent a batch again. Says so if it has.
+    /// Returns whether the log already contains this span, as when an exporter resends a batch, and reports
+    /// the duplicate.
     fn is_repeated(&self, own: Name<'_>, host: &str, log: &mut Log) -> bool {
         if self.id.is_empty() {
             return false;
@@ -188,7 +193,8 @@ impl Span<'_> {
     }
 }
 
-/// The name by which events refer to a span. Free ids count as hexadecimal only at the lengths that tracing tools write.
+/// Builds the normalised ID by which events refer to a span. With `has_free_ids`, only IDs of 16 or 32 digits
+/// are treated as hexadecimal.
 pub(crate) fn name<'a>(trace: &str, id: &'a str, has_free_ids: bool) -> Name<'a> {
     fn folded(id: &str, is_free: bool) -> Cow<'_, str> {
         if is_free && ![16, 32].contains(&id.len()) || !id.bytes().all(|it| it.is_ascii_hexdigit()) {
@@ -200,34 +206,36 @@ pub(crate) fn name<'a>(trace: &str, id: &'a str, has_free_ids: bool) -> Name<'a>
     Name::of(&["span", &folded(trace, has_free_ids), &folded(id, has_free_ids)]).shown_as(id)
 }
 
-/// For a field that may be `null`, which the JSON of protobuf and of Go write for what is empty.
+/// Deserialises `null` as the default value. Protobuf JSON and Go write `null` for empty fields.
 pub(crate) fn or_default<'de, D: Deserializer<'de>, T: Deserialize<'de> + Default>(
     from: D,
 ) -> Result<T, D::Error> {
     Ok(Option::deserialize(from)?.unwrap_or_default())
 }
 
-/// Whether each span lies on one line. Then its id tells which, and the file is read in one pass, which takes half the time. If that
-/// fails, it is read again span by span, to tell which are wrong.
+/// Returns whether the JSON is unindented, so that each span is on a single line.
+///
+/// A span's line can then be found from its ID, and the file is parsed in one pass, in half the time. If that
+/// fails, it is parsed again span by span to locate the errors.
 pub(crate) fn is_compact(text: &Text<'_>) -> bool {
     !["\n ", "\n\t"].iter().any(|begin| text.head().contains(begin))
 }
 
-/// Makes room for so many spans at once: a list that grows is copied into fresh memory each time.
+/// Reserves log capacity for the given number of spans, to avoid repeated reallocation.
 pub(crate) fn make_room(log: &mut Log, spans: usize) {
-    // The file may be a long list of things that turn out to be no spans.
+    // Cap the reservation, since the file may be a long list of things that are not spans.
     let spans = spans.min(1 << 19);
     log.reserve(2 * spans);
     log.links.reserve(3 * spans);
 }
 
-/// Spans without a parent have none, an empty one, or one of zeros; and languages have words for nothing.
+/// Returns whether an ID means "no parent": it is empty, all zeros, or a word such as `null`.
 pub(crate) fn is_nobody(id: &str) -> bool {
     id.bytes().all(|byte| byte == b'0') || ["None", "null", "nil", "undefined"].contains(&id)
 }
 
-/// A whole number without the point that some write behind all numbers: `3.0`. One of ten digits may be seconds, which have
-/// fractions.
+/// Strips a zero fraction from an integer such as `3.0`. Ten-digit numbers are left unchanged, since they may
+/// be fractional Unix seconds.
 pub(crate) fn whole(text: &str) -> &str {
     const OF_SECONDS: usize = 10;
     match text.split_once('.') {
@@ -236,7 +244,8 @@ pub(crate) fn whole(text: &str) -> &str {
     }
 }
 
-/// A time that is written as a number, or as one in quotes, in nanoseconds; `unit` is how many it counts.
+/// Converts a JSON timestamp, which may be quoted, to nanoseconds. `unit` is the number of nanoseconds per
+/// unit of an integer value.
 pub(crate) fn nanos(value: Option<&RawValue>, unit: i64) -> Option<i64> {
     let text = value?.get().trim_matches('"');
     if let Some(number @ 1..) = digits(text) {
@@ -249,14 +258,15 @@ pub(crate) fn nanos(value: Option<&RawValue>, unit: i64) -> Option<i64> {
         .or_else(|| times::reading(text).filter(|_| whole.is_none()))
 }
 
-/// A number of up to 19 digits. These can't overflow, and `parse` checks for that at each, which is slow in WebAssembly.
+/// Parses up to 19 decimal digits, which cannot overflow a `u64`. This avoids the per-digit overflow checks
+/// of `parse`, which are slow in WebAssembly.
 fn digits(text: &str) -> Option<i64> {
     let add =
         |sum: u64, byte: u8| byte.is_ascii_digit().then(|| sum.wrapping_mul(10) + u64::from(byte - b'0'));
     (text.len() <= 19).then(|| text.bytes().try_fold(0, add)?.try_into().ok())?
 }
 
-/// A further fact about whoever did the work.
+/// A key-value attribute of a span or its process.
 #[derive(Deserialize)]
 pub(crate) struct Tag<'a> {
     #[serde(borrow, default, alias = "Key")]
@@ -266,7 +276,8 @@ pub(crate) struct Tag<'a> {
 }
 
 impl<'a> Tag<'a> {
-    /// Its text in quotes, as it stands: `"x"`, or the member of `{"stringValue":"x"}`.
+    /// Returns the tag's string value as raw JSON with its quotes, from either `"x"` or
+    /// `{"stringValue":"x"}`.
     pub(crate) fn quoted(&self) -> Option<&'a str> {
         let value = self.value?.get();
         if value.starts_with('"') {
@@ -283,22 +294,22 @@ impl<'a> Tag<'a> {
         found
     }
 
-    /// Whether it marks its span as failed, by the convention of OpenTracing.
+    /// Returns whether this is OpenTracing's `error=true` tag, which marks a span as failed.
     pub(crate) fn is_error(&self) -> bool {
         self.key == "error" && self.value.is_some_and(|it| it.get().trim_matches('"') == "true")
     }
 
-    /// Its text.
+    /// Returns the tag's value, if it is a string.
     pub(crate) fn text(&self) -> Option<String> {
         self.quoted().and_then(string).map(Cow::into_owned)
     }
 }
 
-/// What tells the instances of a service apart, the best first.
+/// The tags that distinguish the instances of a service, in order of preference.
 const INSTANCES: [&str; 6] =
     ["service.instance.id", "k8s.pod.name", "host.name", "hostname", "host.id", "ip"];
 
-/// The instance that tags name; empty if they name none.
+/// Returns the service instance identified by the tags, or an empty string if there is none.
 pub(crate) fn instance(tags: &[Tag<'_>]) -> String {
     let value =
         |tag: &Tag<'_>| tag.text().or_else(|| Some(tag.value?.get().parse::<i64>().ok()?.to_string()));

@@ -1,21 +1,23 @@
-//! An error trace of TLC, the model checker of TLA+: as it is printed, with `-tool`, as the Toolbox copies it, as JSON by
-//! `-dumpTrace json`, or in Apalache's ITF.
+//! Reads error traces of TLC, the TLA+ model checker: plain or `-tool` output, text copied from the Toolbox,
+//! `-dumpTrace json`, or Apalache's ITF.
 //!
 //! # What it does
-//! Reads the states of each behaviour as events: what happened is the name of the action. The clock is a variable or an
-//! alias that is named `Clock`, in any spelling: a text of JSON as the module ShiViz makes it, or a function of host to
-//! count, with the host in a variable `Host`; an alias may leave that to the brackets behind the action. Or it is a function
-//! of each host to its clock; then the host is the one whose clock changed.
+//! Reads the states of each behaviour as events, labelled with the action name. The clock is a variable or
+//! alias named `Clock`, or a variant of that name. It has one of two forms:
+//!
+//! - One vector clock, as a JSON string from the ShiViz module or a function from host to count. The host is
+//!   in a `Host` variable or, for an alias, in the action's argument.
+//! - A function from each host to its vector clock. The host is the one whose clock changed.
 //!
 //! # What to look for
-//! The initial state is no event. The other variables can be searched. Without a clock, states are shown by their processes
-//! if a variable names them; then nothing tells what passed between two processes. What stands in brackets behind an action
-//! does not name its process: `TMRcvPrepared(r1)` is a step of the transaction manager. One number for each process is
-//! Lamport's clock or a counter, and no vector clock.
+//! The initial state is not an event. The other variables are searchable. Without a clock, states are shown
+//! by process if a variable names it, but messages are unknown. An action's argument does not generally name
+//! its process: `TMRcvPrepared(r1)` is a step of the transaction manager. One number per process is a Lamport
+//! clock or a counter, not a vector clock.
 //!
 //! # Sources
-//! tlaplus/CommunityModules, `modules/ShiViz.tla`; tlaplus/Examples, `EWD998ChanID_shiviz.tla`; Apalache, ADR 015, "Informal
-//! Trace Format".
+//! tlaplus/CommunityModules, `modules/ShiViz.tla`; tlaplus/Examples, `EWD998ChanID_shiviz.tla`; Apalache, ADR
+//! 015, "Informal Trace Format".
 
 mod states;
 
@@ -35,10 +37,10 @@ pub(crate) const ENTRY: Format = Format {
     read,
 };
 
-/// The longest value of another variable that is kept to be searched, in bytes.
+/// Maximum length in bytes of a variable's value that is stored as a searchable field.
 const MAX_NOTE: usize = 400;
 
-/// Names of a clock and of a host, in lower case without `_`.
+/// Variable names that denote a vector clock, in lower case without `_`. `HOSTS` lists those for the host.
 const CLOCKS: [&str; 4] = ["clock", "vectorclock", "vclock", "vc"];
 const HOSTS: [&str; 5] = ["host", "node", "process", "self", "proc"];
 
@@ -58,7 +60,7 @@ fn read(text: &Text<'_>, options: &Options) -> Result<Vec<Source>, BadLog> {
     Ok(logs.into_iter().map(|log| Source::Log(Box::new(log))).collect())
 }
 
-/// A log for each behaviour; `add` is given a state and the one before.
+/// Builds one log per behaviour by calling `add` with each state and its predecessor.
 fn behaviours(
     states: &[State<'_>],
     add: fn(&mut Log, &State<'_>, Option<&State<'_>>) -> Result<(), BadLog>,
@@ -97,10 +99,10 @@ fn by_clock(log: &mut Log, state: &State<'_>, before: Option<&State<'_>>) -> Res
         }
         return Ok(());
     }
-    // Only who wrote an alias for it, or a text, means the clock of whoever acts.
+    // Only an alias or a string is clearly intended as the vector clock of the acting process.
     let is_meant = name.starts_with(char::is_uppercase) || text.starts_with('"');
     match host(state).or_else(|| in_brackets(state).filter(|_| is_meant)) {
-        // Nothing has happened yet in a state in which nobody counts anything.
+        // An initial state with an all-zero clock is not an event.
         Some(_) if state.number == 1 && counts_nothing(text) => Ok(()),
         Some(host) => add(log, state, *line, &host, text),
         None if state.number == 1 => Ok(()),
@@ -123,7 +125,7 @@ fn counts_nothing(text: &str) -> bool {
     clock::read(without_quotes(text), &mut Hosts::default(), &mut counted).is_ok() && counted.is_empty()
 }
 
-/// A clock as a text of JSON.
+/// Strips the quotes from a clock that is stored as a string of JSON.
 fn without_quotes(text: &str) -> &str {
     text.strip_prefix('"').and_then(|text| text.strip_suffix('"')).unwrap_or(text)
 }
@@ -144,12 +146,13 @@ fn by_host(log: &mut Log, state: &State<'_>, before: Option<&State<'_>>) -> Resu
     }
 }
 
-/// The process that a variable names.
+/// Returns the process named by the state's host variable.
 fn host(state: &State<'_>) -> Option<String> {
     name(&state.variables[find(state, &HOSTS)?].2)
 }
 
-/// The one process whose entry has changed, where that variable is a function of processes, as PlusCal's `pc` is.
+/// Returns the only process whose entry changed, if the host variable is a function of processes like
+/// PlusCal's `pc`.
 fn changed(state: &State<'_>, before: &State<'_>) -> Option<String> {
     let entries = |state: &State<'_>| literal_parser::read(&state.variables[find(state, &HOSTS)?].2).ok();
     let pairs = (1_u32..).zip(entries(state)?.into_iter().zip(entries(before)?));
@@ -160,7 +163,7 @@ fn changed(state: &State<'_>, before: &State<'_>) -> Option<String> {
     changed.next().filter(|_| changed.next().is_none())
 }
 
-/// The first name in brackets behind the action.
+/// Returns the first argument of the state's action, such as `r1` in `Send(r1)`.
 fn in_brackets(state: &State<'_>) -> Option<String> {
     name(state.action.split_once('(')?.1.split([',', ')']).next()?)
 }
@@ -170,7 +173,8 @@ fn name(text: &str) -> Option<String> {
     name.starts_with(|it: char| it.is_alphanumeric()).then(|| name.to_owned())
 }
 
-/// The variable that has one of these names; one that is written with a capital is an alias, made for the purpose.
+/// Returns the index of the variable that matches one of `names`. Prefers capitalised names, which are
+/// aliases defined for this purpose.
 fn find(state: &State<'_>, names: &[&str]) -> Option<usize> {
     let rank = |name: &str| {
         let plain = name.replace('_', "").to_lowercase();
@@ -197,12 +201,13 @@ fn add(log: &mut Log, state: &State<'_>, line: u32, host: &str, clock: &str) -> 
     Ok(())
 }
 
-/// The clock of each host, as it would be printed alone, where the variable holds them all.
+/// Splits a value that holds every host's vector clock into (host, clock text) pairs. Returns `None` for
+/// other values.
 fn of_all(text: &str) -> Option<Vec<(String, String)>> {
     let is_number = |count: &Item| matches!(count, Item::Word(count, _) if count.parse::<u32>().is_ok());
     let one = |(place, item): (u32, Item)| match item {
         Item::Pair(host, clock) => matches!(*clock, Item::Group(_)).then(|| (host, clock.to_string())),
-        // `<<<<1, 0>>, <<0, 0>>>>`: the hosts are numbers from 1 on.
+        // In `<<<<1, 0>>, <<0, 0>>>>`, hosts are numbered from 1.
         Item::Group(counts) if counts.iter().all(is_number) => {
             let counts = (1..)
                 .zip(counts)

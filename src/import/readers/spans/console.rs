@@ -1,15 +1,16 @@
-//! Spans as the tools of OpenTelemetry print them for people.
+//! Reads the human-readable span output of OpenTelemetry's console exporters.
 //!
 //! # What it does
-//! Reads what the console exporters of JavaScript, .NET, Rust and C++ print, and what the collector's debug exporter does.
-//! What Python and Go print is JSON, and is read as such.
+//! Reads the console exporters for JavaScript, .NET, Rust and C++, and the collector's debug exporter. The
+//! Python and Go exporters print JSON, which the JSON readers handle.
 //!
 //! # What to look for
-//! Spans are printed when they end, so that the first lines are often the last work.
+//! Spans are printed when they end, so the first spans in the file are often those that started last.
 //!
 //! # Sources
-//! `ConsoleSpanExporter` of opentelemetry-js; `ConsoleActivityExporter` of opentelemetry-dotnet; `debugexporter` of the collector with `verbosity: detailed`;
-//! `opentelemetry-stdout` of Rust; `OStreamSpanExporter` of opentelemetry-cpp.
+//! `ConsoleSpanExporter` in opentelemetry-js; `ConsoleActivityExporter` in opentelemetry-dotnet; the
+//! collector's `debugexporter` with `verbosity: detailed`; `opentelemetry-stdout` for Rust;
+//! `OStreamSpanExporter` in opentelemetry-cpp.
 
 use lightcone_formats::{BadLog, Options};
 
@@ -27,10 +28,10 @@ pub(crate) const ENTRY: Format = Format {
     read,
 };
 
-/// How many lines are looked at to recognise the format.
+/// Number of lines sampled to recognise the format.
 const LINES_TRIED: usize = 200;
 
-/// A line without where it comes from, and its name and value if it has them.
+/// Returns the line without any container or file prefix, and its `name: value` pair if it has one.
 fn field(line: &str) -> (&str, Option<(&str, &str)>) {
     let line = text::without_origin(line).unwrap_or(line);
     let pair = line.split_once(':').map(|(name, value)| {
@@ -59,9 +60,10 @@ fn recognise(text: &Text<'_>) -> bool {
 fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     let (mut log, mut service, mut spans) = (Log::default(), "", Vec::new());
     let mut instance = None;
-    // Whether lines tell of a service, whose spans follow.
+    // Whether the current lines describe the service whose spans follow.
     let mut is_resource = false;
-    // Whether the span's own fields are over: in Rust and C++, those of its events and links have the same names.
+    // Whether the span's own fields have ended. In Rust and C++, its events and links reuse the same field
+    // names.
     let mut is_over = false;
     for (number, line) in text::Part::whole(text).lines() {
         let (line, field) = field(line);
@@ -95,31 +97,31 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     Ok(vec![Source::Log(Box::new(log))])
 }
 
-/// Begins a span, in the place of the last one if that turned out to be none.
+/// Starts a new span, discarding the previous one if it never received an ID.
 fn begin<'a>(spans: &mut Vec<Span<'a>>, new: Span<'a>) -> Result<(), BadLog> {
     spans.pop_if(|last| last.id.is_empty());
     spans.push(new);
     limits::check(spans.len(), MAX_EVENTS, "spans")
 }
 
-/// `web` of `Str(web)`.
+/// Strips the type from a value, so `Str(web)` becomes `web`.
 fn untyped(value: &str) -> &str {
     value.split_once('(').map_or(value, |(_, it)| it.trim_end_matches(')'))
 }
 
-/// Takes what a line says of a span.
+/// Applies one `name: value` line to a span.
 fn take<'a>(span: &mut Span<'a>, name: &str, value: &'a str) {
     match name {
         "  traceId" | "    Trace ID" | "Activity.TraceId" => span.trace = value,
         "  id" | "    ID" | "Activity.SpanId" => span.id = value,
         "  name" | "    Name" | "Activity.DisplayName" => span.name = value,
-        // A parent is named by itself or, since version 2, with its trace.
+        // The parent is a plain ID or, since version 2, a nested context that also has its trace.
         "  parentId" | "    spanId" | "    Parent ID" | "Activity.ParentSpanId"
             if !matches!(value, "" | "undefined") =>
         {
             span.references = vec![Reference::parent(span.trace, value)];
         }
-        // JavaScript counts from 0, and the protocol from 1.
+        // JavaScript numbers span kinds from 0, whereas the protocol starts at 1.
         "  kind" => {
             span.part = match value {
                 "1" => Part::Server,
@@ -129,7 +131,7 @@ fn take<'a>(span: &mut Span<'a>, name: &str, value: &'a str) {
         }
         "    Kind" | "Activity.Kind" => span.part = Part::of(value),
         "  timestamp" => span.begin = micros(value),
-        // JavaScript counts microseconds, and C++, which has said `start`, nanoseconds.
+        // C++, which has already printed `start`, uses nanoseconds. JavaScript uses microseconds.
         "  duration" if span.end.is_some() => {
             span.end = span.begin.zip(value.parse().ok()).map(|(begin, lasts)| begin.saturating_add(lasts));
         }
@@ -144,7 +146,7 @@ fn take<'a>(span: &mut Span<'a>, name: &str, value: &'a str) {
         }
         "  trace_id" => span.trace = value,
         "  span_id" => span.id = value,
-        // Rust indents with tabs, which become blanks when they are copied.
+        // Rust indents with tabs, which may become spaces when copied.
         _ => match name.trim_start() {
             "Name" if span.trace.is_empty() => span.name = value.trim_matches('"'),
             "TraceId" if span.trace.is_empty() => span.trace = value,
@@ -160,14 +162,15 @@ fn take<'a>(span: &mut Span<'a>, name: &str, value: &'a str) {
     }
 }
 
-/// Microseconds, perhaps with a fraction, as nanoseconds.
+/// Converts a possibly fractional number of microseconds to nanoseconds.
 fn micros(text: &str) -> Option<i64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
     let nanos = format!("{fraction:0<3}").get(..3)?.parse::<i64>().ok()?;
     whole.parse::<i64>().ok()?.checked_mul(1_000)?.checked_add(nanos)
 }
 
-/// `2024-05-01 10:00:00.25 +0000 UTC`, as Go prints it; Rust leaves out the zone.
+/// Parses a Go timestamp such as `2024-05-01 10:00:00.25 +0000 UTC`. The zone is optional, since Rust omits
+/// it.
 fn time(text: &str) -> Option<i64> {
     let mut parts = text.split(' ');
     let (day, time, zone) = (parts.next()?, parts.next()?, parts.next().unwrap_or("Z"));

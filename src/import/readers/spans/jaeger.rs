@@ -1,12 +1,12 @@
-//! Spans of Jaeger.
+//! Reads Jaeger spans.
 //!
 //! # What it does
-//! Reads what Jaeger's page gives out as JSON, and what its interface answers: one trace or several. Each service is a host,
-//! and each instance one of its own where a service has several.
+//! Reads one or more traces from the JSON export of Jaeger's UI or from its API. Each service becomes a host,
+//! or one host per instance if it has several.
 //!
 //! # What to look for
-//! A span may refer to several others; only a `CHILD_OF` parent waits for it. Jaeger may have moved spans where clocks
-//! differed.
+//! A span may reference several others, but only a `CHILD_OF` parent waits for it. Jaeger may have shifted
+//! spans to correct for clock skew.
 //!
 //! # Sources
 //! jaegertracing/jaeger, `model/json/model.go`.
@@ -43,13 +43,13 @@ fn recognise(text: &Text<'_>) -> bool {
             .all(|name| head.contains(name))
 }
 
-/// An answer of Jaeger's interface, whose data are a list of traces or one trace.
+/// A Jaeger API response, whose `data` is a list of traces or a single trace.
 #[derive(Deserialize)]
 struct File<D> {
     data: Option<D>,
 }
 
-/// A trace whose spans are read as `S`.
+/// A Jaeger trace whose spans are deserialised as `S`.
 #[derive(Deserialize)]
 #[serde(bound(deserialize = "S: Deserialize<'de>, 'de: 'a"))]
 struct Trace<'a, S> {
@@ -73,12 +73,12 @@ struct Row<'a> {
     trace: Cow<'a, str>,
     #[serde(borrow, rename = "spanID")]
     id: Cow<'a, str>,
-    /// Of old versions, which have no references.
+    /// The parent span ID, used by old Jaeger versions that have no `references`.
     #[serde(borrow, rename = "parentSpanID", default, deserialize_with = "borrowed")]
     parent: Option<Cow<'a, str>>,
     #[serde(borrow, rename = "operationName", default, deserialize_with = "borrowed")]
     name: Option<Cow<'a, str>>,
-    // Boxed slices: a vector keeps room for four, and most spans have one.
+    // A boxed slice saves memory: a `Vec` allocates for four elements, and most spans have one.
     #[serde(borrow, default)]
     references: Option<Box<[Stated<'a>]>>,
     #[serde(borrow, rename = "startTime", default)]
@@ -89,7 +89,7 @@ struct Row<'a> {
     tags: Option<Box<[Tag<'a>]>>,
     #[serde(borrow, rename = "processID", default)]
     process: Cow<'a, str>,
-    /// Where a span brings its process along.
+    /// The span's process, if it is embedded rather than referenced by ID.
     #[serde(borrow, rename = "process", default)]
     own: Option<Process<'a>>,
 }
@@ -123,7 +123,7 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     })
 }
 
-/// The traces of a list or of an answer, or the one that the file is.
+/// Parses a list of traces, an API response or a single trace.
 fn traces<'a, S: Deserialize<'a>>(whole: &'a str) -> serde_json::Result<Vec<Trace<'a, S>>> {
     if whole.trim_start().starts_with('[') {
         return serde_json::from_str(whole);
@@ -136,10 +136,10 @@ fn traces<'a, S: Deserialize<'a>>(whole: &'a str) -> serde_json::Result<Vec<Trac
     }
 }
 
-/// The service and the instance of each process of a trace.
+/// Maps each process ID in a trace to its service and instance.
 type Hosts<'a> = BTreeMap<&'a str, (&'a str, String)>;
 
-/// Calls `add` with each span and the hosts of its trace.
+/// Builds a log by calling `add` with each span and the hosts of its trace.
 fn log_of<S>(
     traces: &[Trace<'_, S>],
     mut add: impl FnMut(&S, &Hosts<'_>, &mut Log) -> Result<(), BadLog>,
@@ -169,7 +169,7 @@ impl Row<'_> {
             id: &it.id,
         });
         let mut references: Vec<_> = stated.collect();
-        // A reference to the same span says more than the old field.
+        // A typed reference to the same span takes precedence over the legacy parent field.
         let parent = self.parent.as_deref().filter(|parent| references.iter().all(|it| it.id != *parent));
         references.extend(parent.map(|parent| Reference::parent(&self.trace, parent)));
         let kind = self.tags.iter().flatten().find(|tag| tag.key == "span.kind").and_then(Tag::text);

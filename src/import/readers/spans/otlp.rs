@@ -1,12 +1,12 @@
-//! Spans of OpenTelemetry as JSON.
+//! Reads OpenTelemetry spans in OTLP JSON.
 //!
 //! # What it does
-//! Reads what exporters and collectors write and Tempo and Jaeger give out: one object, or one a line. Each service is a
-//! host, and each instance one of its own where a service has several.
+//! Reads the output of exporters, collectors, Tempo and Jaeger, as one object or one object per line. Each
+//! service becomes a host, or one host per instance if it has several.
 //!
 //! # What to look for
-//! A span begins after its parent, whatever the clocks say. By the hosts' own clocks it may be otherwise: that is how much
-//! they differ. A linked span began before the end of the span that holds the link; nothing more is known of it.
+//! A span starts after its parent regardless of timestamps. If the hosts' clocks say otherwise, that reveals
+//! their skew. A link implies only that the linked span started before the linking span ended.
 //!
 //! # Sources
 //! OpenTelemetry Protocol 1.3, "JSON Protobuf Encoding"; opentelemetry-proto, `trace.proto`.
@@ -31,14 +31,14 @@ pub(crate) const ENTRY: Format = Format {
     read,
 };
 
-/// The member that holds the spans, as it is written here and there.
+/// JSON keys that identify a file as OTLP spans.
 const NAMES: [&str; 3] = ["\"resourceSpans\"", "\"resource_spans\"", "\"scopeSpans\""];
 
 fn recognise(text: &Text<'_>) -> bool {
     text.whole().trim_start().starts_with('{') && NAMES.iter().any(|name| text.head().contains(name))
 }
 
-/// A file whose spans are read as `S`.
+/// An OTLP document whose spans are deserialised as `S`.
 #[derive(Deserialize)]
 #[serde(bound(deserialize = "S: Deserialize<'de>, 'de: 'a"))]
 struct File<'a, S> {
@@ -49,7 +49,7 @@ struct File<'a, S> {
         alias = "batches"
     )]
     resources: Option<Vec<Resource<'a, S>>>,
-    /// Some tools put all of it into a further object.
+    /// The nested document, for tools that wrap it in an extra object.
     #[serde(default = "Option::default", alias = "trace", alias = "data")]
     result: Option<Box<Self>>,
 }
@@ -146,8 +146,8 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     Ok(vec![Source::Log(Box::new(log))])
 }
 
-/// The resources of all objects of a file, and the objects that have none. The last line may be cut off, since a collector may
-/// still be writing it.
+/// Returns the resources of all OTLP documents in a file, and the lines of documents that have none.
+/// Tolerates a truncated last line, since a collector may still be writing it.
 fn resources<'a, S: Deserialize<'a>>(whole: &'a str) -> serde_json::Result<(Vec<Resource<'a, S>>, Unread)> {
     let (mut resources, mut unread, mut lines) = (Vec::new(), Unread::default(), Lines::of(whole));
     let mut files = serde_json::Deserializer::from_str(whole).into_iter::<File<'a, S>>();
@@ -190,7 +190,7 @@ fn each_span<S>(
     Ok(())
 }
 
-/// Whether a status code is `STATUS_CODE_ERROR`, by its number or name.
+/// Returns whether a status code is `STATUS_CODE_ERROR`, given by number or name.
 fn is_error(code: &str) -> bool {
     matches!(code.trim_matches('"'), "2" | "STATUS_CODE_ERROR")
 }
@@ -201,7 +201,7 @@ fn text_of(tags: &[Tag<'_>], key: &str) -> Option<String> {
 
 impl Row<'_> {
     fn span<'a>(&'a self, line: u32, (host, instance): (&'a str, &'a str)) -> Span<'a> {
-        // OpenTracing's references become links that name their type; the first of them is the parent as well.
+        // OpenTracing references are exported as typed links, and the first one is also the parent.
         let links = self.links.iter().map(|link| Reference {
             relation: text_of(&link.attributes, "opentracing.ref_type")
                 .map_or(Relation::Link, |it| Relation::of(&it)),
@@ -226,7 +226,7 @@ impl Row<'_> {
             references,
             has_failed: self.status.is_some_and(|it| members::member(it.get(), "code").is_some_and(is_error)),
             begin: nanos(self.begin, 1),
-            // Zero is no time in protobuf: the span has not ended.
+            // Zero means "unset" in protobuf, so the span has not ended.
             end: nanos(self.end, 1).filter(|&end| end != 0),
             ..Span::default()
         }

@@ -1,11 +1,12 @@
-//! Segments of AWS X-Ray.
+//! Reads AWS X-Ray segments.
 //!
 //! # What it does
-//! Reads segment documents, one or many, and what `aws xray batch-get-traces` prints, where each stands as text within JSON.
-//! Each segment is the work of one host, and its subsegments are parts of that work.
+//! Reads one or more segment documents, and the output of `aws xray batch-get-traces`, which embeds each
+//! document as a JSON string. A segment and its subsegments are the work of one host.
 //!
 //! # What to look for
-//! A subsegment that calls another service has the namespace `remote` or `aws`. It ends after the segment of whoever served it.
+//! A subsegment that calls another service has the namespace `remote` or `aws`. It ends after the segment
+//! that served the call.
 //!
 //! # Sources
 //! AWS X-Ray developer guide, "X-Ray segment documents".
@@ -28,7 +29,7 @@ pub(crate) const ENTRY: Format = Format {
     read,
 };
 
-/// How the ids of its traces begin, and those of no other tool.
+/// The distinctive prefix of an X-Ray trace ID, including the opening quote.
 const TRACE: &str = "\"1-";
 
 fn recognise(text: &Text<'_>) -> bool {
@@ -65,7 +66,7 @@ struct Segment {
     #[serde(default)]
     trace_id: String,
     parent_id: Option<String>,
-    /// In seconds, with a fraction.
+    /// The start time in fractional seconds.
     start_time: f64,
     end_time: Option<f64>,
     namespace: Option<String>,
@@ -87,7 +88,7 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
         };
         for document in documents {
             let line = lines.of_piece(document.get());
-            // It may stand there as text.
+            // The document may be embedded as a string.
             let inside = serde_json::from_str::<String>(document.get());
             match serde_json::from_str::<Segment>(inside.as_deref().unwrap_or(document.get())) {
                 Ok(segment) => {
@@ -108,7 +109,7 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
 }
 
 impl Segment {
-    /// Adds this and its parts, which are the work of the same host.
+    /// Adds this segment and its subsegments to a log, all on the same host.
     fn add_to(
         &self,
         log: &mut Log,

@@ -1,12 +1,12 @@
-//! Spans of Zipkin.
+//! Reads Zipkin spans.
 //!
 //! # What it does
-//! Reads spans as Zipkin gives them out: one trace, or a list of traces. Each service is a host, and each address one
-//! of its own where a service has several. Data that were sent late, without a time, are merged into their span.
+//! Reads one trace or a list of traces exported by Zipkin. Each service becomes a host, or one host per
+//! address if it has several. Late data without a timestamp is merged into its span.
 //!
 //! # What to look for
-//! A server may share the id of its client's span. By the hosts' own clocks it may have begun before its client did: that
-//! is how much they differ.
+//! A server may share its client's span ID. If the hosts' clocks show the server starting before the client,
+//! that reveals their skew.
 //!
 //! # Sources
 //! openzipkin/zipkin-api, `zipkin2-api.yaml`.
@@ -64,12 +64,12 @@ struct Row<'a> {
     endpoint: Option<Endpoint<'a>>,
     #[serde(default, deserialize_with = "or_default")]
     shared: bool,
-    /// In the first version of the format the two sides of a call are one span.
+    /// The span's annotations. In Zipkin v1, they describe both the client and server sides of a call.
     #[serde(borrow, default, deserialize_with = "or_default")]
     annotations: Vec<Annotation<'a>>,
     #[serde(borrow, rename = "binaryAnnotations", default, deserialize_with = "or_default")]
     tags: Vec<Annotation<'a>>,
-    /// The tags of the second version, of which `error` marks a failure whatever its value.
+    /// The Zipkin v2 tags. An `error` tag marks a failure regardless of its value.
     #[serde(borrow, rename = "tags", default)]
     named_tags: Option<&'a RawValue>,
 }
@@ -78,14 +78,14 @@ struct Row<'a> {
 struct Annotation<'a> {
     #[serde(borrow, default)]
     timestamp: Option<&'a RawValue>,
-    /// Tags have numbers and truth values as well.
+    /// The raw JSON value, since tags may hold numbers and booleans as well as strings.
     #[serde(borrow, default)]
     value: Option<&'a RawValue>,
     #[serde(borrow, default)]
     endpoint: Option<Endpoint<'a>>,
 }
 
-/// What the annotations of the two sides are called: the first and the last of each.
+/// The Zipkin v1 annotations that mark the start and end of the client and server sides.
 const SIDES: [(Part, [&str; 2]); 2] = [(Part::Client, ["cs", "cr"]), (Part::Server, ["sr", "ss"])];
 
 #[derive(Deserialize)]
@@ -140,9 +140,9 @@ fn log_of(mut log: Log, mut rows: Vec<(u32, Row<'_>)>) -> Result<Vec<Source>, Ba
     Ok(vec![Source::Log(Box::new(log))])
 }
 
-/// Merges each row without a time into a row of the same span, if there is one.
+/// Merges each row without a timestamp into another row of the same span, if there is one.
 fn merge_late_data(rows: &mut Vec<(u32, Row<'_>)>) {
-    /// How many rows of one id are tried.
+    /// Maximum number of rows with the same ID that are tried as a merge target.
     const MAX_TRIED: usize = 64;
     if !rows.iter().any(|(_, row)| row.may_be_late()) {
         return;
@@ -172,12 +172,14 @@ impl Endpoint<'_> {
         self.service.as_deref().filter(|name| !name.is_empty())
     }
 
-    /// Without the port, which the spans of one process state or leave out.
+    /// Returns the IP address. The port is ignored, because the spans of one process include it
+    /// inconsistently.
     fn address(&self) -> Option<&str> {
         self.ipv4.as_deref().or(self.ipv6.as_deref())
     }
 
-    /// The service and its instance, or the address alone.
+    /// Returns the host name and instance: the service and its address, or just the address if there is no
+    /// service.
     fn host(&self) -> Option<(&str, Option<&str>)> {
         self.service().map(|service| (service, self.address())).or_else(|| Some((self.address()?, None)))
     }
@@ -190,12 +192,12 @@ impl Annotation<'_> {
 }
 
 impl<'a> Row<'a> {
-    /// Whether it has no time, neither of its own nor in the annotations of the first version.
+    /// Returns whether the row may be late data, because it has neither a timestamp nor v1 annotations.
     fn may_be_late(&self) -> bool {
         self.timestamp.is_none() && self.annotations.iter().all(|it| it.endpoint.is_none())
     }
 
-    /// Whether nothing that it states contradicts a row with the same id.
+    /// Returns whether this row is compatible with `whole`, another row with the same span ID.
     fn is_part_of(&self, whole: &Self) -> bool {
         let agree =
             |one: Option<&str>, other: Option<&str>| one.zip(other).is_none_or(|(one, other)| one == other);
@@ -222,7 +224,7 @@ impl<'a> Row<'a> {
         }
     }
 
-    /// The span, or both sides of a call.
+    /// Converts the row to one span, or to separate client and server spans for a Zipkin v1 call.
     fn spans(&'a self, line: u32) -> Vec<Span<'a>> {
         let side = |(part, ends): (Part, [&str; 2])| {
             let [first, last] = ends.map(|end| self.annotations.iter().find(|it| it.is(end)));
@@ -240,7 +242,8 @@ impl<'a> Row<'a> {
         let begin = nanos(self.timestamp, MICROS);
         let lasts = nanos(self.duration, MICROS);
         let name = self.name.as_deref().or(self.kind.as_deref());
-        // The first version says with each fact whose it is; addresses of others are facts as well.
+        // In v1 each annotation names its endpoint. Those with the value `true` give a remote address
+        // instead.
         let is_own = |it: &&Annotation<'_>| !it.is("true");
         let own =
             || self.annotations.iter().chain(&self.tags).filter(is_own).find_map(|it| it.endpoint.as_ref());

@@ -1,6 +1,6 @@
-//! The states of an error trace, in whatever form TLC or a tool around it wrote them.
+//! Parses the states of an error trace from any output format of TLC and related tools.
 //!
-//! Must not know what variables mean.
+//! Must not depend on the meaning of the variables.
 
 use std::borrow::Cow;
 
@@ -12,22 +12,22 @@ use crate::text::literal_parser::{self, Item};
 use crate::text::members::{self, Lines, bad_json, each_element, each_member, string};
 use crate::text::{Part, Text};
 
-/// A state as it was printed.
+/// One state of a TLA+ error trace, with its values as text.
 #[derive(Clone, Debug, Default)]
 pub(super) struct State<'a> {
     pub(super) line: u32,
-    /// Counted from 1 in each behaviour.
+    /// The 1-based position of the state in its behaviour.
     pub(super) number: u32,
     pub(super) action: Cow<'a, str>,
-    /// Line, name and value of each variable.
+    /// The line number, name and value of each variable.
     pub(super) variables: Vec<(u32, Cow<'a, str>, Cow<'a, str>)>,
 }
 
-/// Which form a text has.
+/// The output format of a TLA+ error trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Form {
     Printed,
-    /// `<<[_TEAction |-> …], …>>`.
+    /// Text copied from the TLA+ Toolbox: `<<[_TEAction |-> …], …>>`.
     Copied,
     Dumped,
     Itf,
@@ -61,7 +61,7 @@ pub(super) fn recognise(text: &Text<'_>) -> bool {
     form(text).is_some()
 }
 
-/// Reads the states.
+/// Detects the format of an error trace and parses its states.
 pub(super) fn read<'a>(text: &'a Text<'_>) -> Result<Vec<State<'a>>, BadLog> {
     match form(text) {
         Some(Form::Copied) => copied(text.whole()),
@@ -87,8 +87,8 @@ fn printed_states<'a>(text: &'a Text<'_>) -> Vec<State<'a>> {
     states
 }
 
-/// `State 2: <SendMsg line 118, col 3 to line 128, col 32 of module M>`, without `State` in the output of `-tool`: the number
-/// and `SendMsg`.
+/// Parses the state number and action name from a header such as
+/// `State 2: <SendMsg line 118, col 3 to line 128, col 32 of module M>`. The output of `-tool` omits `State`.
 fn state_number(line: &str) -> Option<(u32, &str)> {
     let (number, action) = line.strip_prefix("State ").unwrap_or(line).split_once(": ")?;
     let action = action.strip_prefix('<')?.trim_end().strip_suffix('>')?;
@@ -99,7 +99,7 @@ fn is_name(name: &str) -> bool {
     !name.is_empty() && name.chars().all(|it| it.is_alphanumeric() || it == '_')
 }
 
-/// A line of a state: a variable, or more of the one before.
+/// Adds a line to a state, either as a new variable or as a continuation of the previous value.
 fn take<'a>(state: &mut State<'a>, line: u32, text: &'a str) {
     let variable = text.strip_prefix("/\\ ").unwrap_or(text).split_once(" = ");
     match variable.filter(|(name, _)| is_name(name)) {
@@ -114,7 +114,7 @@ fn take<'a>(state: &mut State<'a>, line: u32, text: &'a str) {
     }
 }
 
-/// What the Toolbox copies: a sequence of records.
+/// Parses a trace copied from the TLA+ Toolbox, which is a sequence of records.
 fn copied(text: &str) -> Result<Vec<State<'static>>, BadLog> {
     let records = literal_parser::read(text)
         .map_err(|why| BadLog(format!("the trace is not as the Toolbox copies it: {why}")))?;
@@ -146,7 +146,8 @@ fn copied(text: &str) -> Result<Vec<State<'static>>, BadLog> {
     Ok(states)
 }
 
-/// What `-dumpTrace json` writes: `{"counterexample": {"state": [[1, {…}], …], "action": [[[1, {…}], {"name": …}, [2, {…}]], …]}}`.
+/// Parses the output of `-dumpTrace json`:
+/// `{"counterexample": {"state": [[1, {…}], …], "action": [[[1, {…}], {"name": …}, [2, {…}]], …]}}`.
 fn dumped(text: &str) -> Result<Vec<State<'_>>, BadLog> {
     let bad = |broken: members::Broken| BadLog(broken.to_string());
     let mut inside = text.trim();
@@ -183,7 +184,7 @@ fn dumped(text: &str) -> Result<Vec<State<'_>>, BadLog> {
         done.map_err(|broken| broken.to_string())
     };
     each_element(parts[0], &mut add).map_err(bad)?;
-    // They come as a set.
+    // The states are dumped as an unordered set.
     states.sort_by_key(|state| state.number);
     let _no_actions = each_element(parts[1], |step| {
         let (_, action, to): (&RawValue, &RawValue, &RawValue) =
@@ -209,7 +210,7 @@ fn dumped(text: &str) -> Result<Vec<State<'_>>, BadLog> {
     Ok(states)
 }
 
-/// The first value of an object, if it is a name or a number.
+/// Returns the first value of a JSON object if it is a scalar, and otherwise an empty string.
 fn first_value(object: &str) -> String {
     let mut found = String::new();
     let _no_object = each_member(object, |_, value| {
@@ -219,7 +220,8 @@ fn first_value(object: &str) -> String {
     found
 }
 
-/// Apalache's and Quint's traces, whose values say what they are: `{"#map": [["a", {"#bigint": "1"}]]}`.
+/// Parses an ITF trace from Apalache or Quint. Its values have type tags, as in
+/// `{"#map": [["a", {"#bigint": "1"}]]}`.
 fn itf(text: &str) -> Result<Vec<State<'static>>, BadLog> {
     #[derive(serde::Deserialize)]
     struct Trace<'a> {
@@ -236,7 +238,7 @@ fn itf(text: &str) -> Result<Vec<State<'static>>, BadLog> {
             serde_json::from_str(piece.get()).map_err(|error| bad_json(&error))?;
         for (name, value) in variables.into_iter().filter(|(name, _)| name != "#meta") {
             let value = shown(&value);
-            // Quint and Apalache have no actions of their own; a variable may name them.
+            // Quint and Apalache do not record actions, but a variable may name them.
             let plain = name.replace(['_', ':'], "").to_lowercase();
             if ["action", "actiontaken", "mbtactiontaken", "lastaction", "step"].contains(&&*plain) {
                 state.action = value.trim_matches('"').to_owned().into();
@@ -251,7 +253,7 @@ fn itf(text: &str) -> Result<Vec<State<'static>>, BadLog> {
     Ok(states)
 }
 
-/// A value of ITF as TLA+ writes it.
+/// Formats an ITF value in TLA+ syntax.
 fn shown(value: &Value) -> String {
     let all = |values: &[Value], between: &str| values.iter().map(shown).collect::<Vec<_>>().join(between);
     match value {
