@@ -286,7 +286,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lines_end_as_every_system_ends_them() {
+    fn line_endings_margins_and_colours_are_normalised() {
         for text in [
             "> a\n> b\n",
             "  a\n  b",
@@ -311,7 +311,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_text_is_refused_and_what_is_garbled_is_not() {
+    fn binary_input_is_rejected_and_invalid_utf8_is_replaced() {
         assert!(Text::of_bytes(b"a\0b").is_err_and(|bad| bad.0.contains("zero bytes")));
         assert!(Text::of_bytes(b"\x1f\x8b\0\0").is_err_and(|bad| bad.0.contains("gzip")));
         let garbled = Text::of_bytes(b"a\xff\r\nb").expect("a log with one bad byte");
