@@ -1,4 +1,5 @@
-//! Iterators: lazy, as those of the standard library, so that what a closure does happens in the same order.
+//! Iterators of the interpreted program. They are lazy like those of the standard library, so the side
+//! effects of closures happen in the same order.
 
 mod way;
 
@@ -10,19 +11,21 @@ use crate::value::{Closure, Place, Value};
 pub use way::Way;
 pub(crate) use way::{hash_order, of};
 
-/// An iterator under way. Counts that the learner chooses are `u64`, since the host's `usize` may have only 32 bits.
+/// The run-time state of an iterator in the interpreted program. Counts supplied by the program are `u64`,
+/// because the host's `usize` may have only 32 bits.
 #[derive(Clone, Debug)]
 #[doc(hidden)]
 pub enum Iter {
-    /// Values that it owns.
+    /// Yields owned values.
     Values(std::vec::IntoIter<Value>),
-    /// References to the parts of a list from the first place to before the second, and of each part one part if asked.
+    /// Yields references to list elements. Holds the list, the start index, the exclusive end index, and
+    /// optionally the index of the one field to yield from each element.
     Refs(Place, usize, usize, Option<usize>),
-    /// Both parts of each entry of a map.
+    /// Yields references to the key and value of each map entry. Holds the map and the remaining index range.
     Pairs(Place, usize, usize),
-    /// Whole numbers from the first to before the second.
+    /// Yields the integers from a start (inclusive) to an end (exclusive).
     Numbers(i128, i128),
-    /// Whole numbers without an end, up to the largest of their kind.
+    /// An unbounded range, `start..`. Holds the next integer and the maximum of its type.
     From(i128, i128),
     Map(Box<Iter>, Box<Closure>),
     Filter(Box<Iter>, Box<Closure>),
@@ -30,25 +33,27 @@ pub enum Iter {
     Inspect(Box<Iter>, Box<Closure>),
     TakeWhile(Option<Box<Iter>>, Box<Closure>),
     MapWhile(Option<Box<Iter>>, Box<Closure>),
-    /// With the state that the closure changes.
+    /// The `scan` adapter: the inner iterator, the mutable state and the closure.
     Scan(Box<Iter>, Value, Box<Closure>),
-    /// `None` once the first item was kept.
+    /// The `skip_while` adapter. The predicate becomes `None` once the first item has been yielded.
     SkipWhile(Box<Iter>, Option<Box<Closure>>),
-    /// The items given so far are counted.
+    /// The `enumerate` adapter: the inner iterator and the number of items yielded so far.
     Enumerate(Box<Iter>, usize),
     Zip(Box<Iter>, Box<Iter>),
     Chain(Option<Box<Iter>>, Box<Iter>),
     Reversed(Box<Iter>),
     Take(Box<Iter>, u64),
     Skip(Box<Iter>, u64),
-    /// How many are left out between two, and whether the first was given.
+    /// The `step_by` adapter: the inner iterator, the number of items to skip each time, and whether the
+    /// first item has been yielded.
     StepBy(Box<Iter>, u64, bool),
-    /// The items without their reference.
+    /// The `cloned` adapter, which dereferences and copies each item.
     Cloned(Box<Iter>),
     Peekable(Box<Iter>, Option<Option<Value>>),
-    /// The iterators or lists still to come, the one at the front and the one at the back, and what makes iterators of them.
+    /// The `flatten` adapter: the outer iterator, the current inner iterators at the front and at the back,
+    /// and the conversion from an outer item to an iterator.
     Flat(Box<Iter>, Option<Box<Iter>>, Option<Box<Iter>>, Way),
-    /// Stretches of this length, each beginning `step` later.
+    /// Yields subslices of `length` elements whose starts are `step` apart, for `chunks` and `windows`.
     Stretches {
         list: Place,
         at: usize,
@@ -60,7 +65,7 @@ pub enum Iter {
     Repeat(Value),
     FromFn(Box<Closure>),
     Successors(Option<Value>, Box<Closure>),
-    /// The iterator that stands at a place, which goes on from there afterwards.
+    /// A mutable borrow of another iterator, which is advanced in place.
     Lent(Place),
 }
 
@@ -99,7 +104,7 @@ impl Iter {
         self.advance(m, true)
     }
 
-    /// The next item after skipping so many. A range skips them in one step.
+    /// Skips `skipped` items and returns the next one. A bounded range skips in constant time.
     pub(crate) fn nth(&mut self, m: &mut Machine<'_>, skipped: u64) -> Out<Option<Value>> {
         if let Self::Numbers(at, end) = self {
             *at += i128::from(skipped).min((*end - *at).max(0));
@@ -113,7 +118,7 @@ impl Iter {
         self.next(m)
     }
 
-    /// How many items are still to come, where that is known without taking them.
+    /// Returns the number of remaining items, or `None` if that is unknown without consuming them.
     fn left(&self) -> Option<u64> {
         Some(match self {
             Self::Values(values) => values.len() as u64,
@@ -145,7 +150,8 @@ impl Iter {
         })
     }
 
-    /// As [`Iter::left`], for `len` and for taking from the back.
+    /// Returns the number of remaining items like [`Iter::left`], but fails if it is unknown. Used for `len`
+    /// and for reverse iteration.
     pub(crate) fn length(&self, m: &Machine<'_>) -> Out<u64> {
         match self.left() {
             Some(left) => Ok(left),
@@ -189,7 +195,8 @@ impl Iter {
                 }
             }
             Self::From(at, max) => {
-                // The compiled program works out the next number first.
+                // Like compiled Rust, compute the successor first, so the maximum overflows before it is
+                // yielded.
                 if at == max {
                     return m.fail(Spot::default(), "attempt to add with overflow");
                 }
@@ -254,7 +261,7 @@ impl Iter {
         })
     }
 
-    /// The iterators for which the way forward is a different one.
+    /// Returns the next item from the front, for the iterators that do not handle both directions alike.
     #[inline(never)]
     fn forward(&mut self, m: &mut Machine<'_>) -> Out<Option<Value>> {
         Ok(match self {
@@ -342,7 +349,7 @@ impl Iter {
         })
     }
 
-    /// The iterators that know their end only by their length.
+    /// Returns the next item from the back, for the iterators that need their remaining length to find it.
     #[inline(never)]
     fn back_by_length(&mut self, m: &mut Machine<'_>) -> Out<Option<Value>> {
         let left = self.length(m)?;
@@ -399,7 +406,7 @@ impl Iter {
         })
     }
 
-    /// All items that are still to come.
+    /// Collects all remaining items. Fails if they exceed the maximum list length.
     pub(crate) fn rest(mut self, m: &mut Machine<'_>) -> Out<Vec<Value>> {
         let mut items = Vec::new();
         while let Some(item) = self.next(m)? {
@@ -450,12 +457,12 @@ pub(crate) fn is_true(value: &Value) -> bool {
     matches!(value, Value::Bool(true))
 }
 
-/// What an `Option` holds.
+/// Returns the contents of an interpreted `Option` value.
 pub(crate) fn payload(option: Value) -> Option<Value> {
     if let Value::Variant(_, parts) = option { parts.into_iter().next() } else { None }
 }
 
-/// Gives a closure a reference to a value that stands nowhere yet.
+/// Pushes a temporary copy of `value` onto the stack and passes a reference to it to `call`.
 pub(crate) fn with_ref<T>(
     m: &mut Machine<'_>,
     value: &Value,

@@ -1,36 +1,37 @@
-//! What the calls of a program have cost, and what those gave that took long.
+//! Counts the steps used by a program's calls, and caches the results of expensive calls.
 //!
-//! A call is a function of the code and what it is given, so the same call again gives the same: a program with long loops
-//! can be called thousands of times. It does not know what is called.
+//! A call's result depends only on the code and the arguments, so it can be reused. This lets a program with
+//! long loops be called thousands of times. This module does not depend on what the functions do.
 
 use std::collections::BTreeMap;
 
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::value::Value;
 
-/// From how many steps on the answer of a call is kept.
+/// Minimum number of steps that a call must take for its result to be cached.
 const LONG: u32 = 2_000;
 
-/// A function and all that it is given, as numbers.
+/// A cache key: a function's index and all its arguments, encoded as integers.
 pub(crate) type Key = Vec<i128>;
 
-/// What a call gave, and what it printed.
+/// A call's result and its printed output.
 pub(crate) type Answer = (Result<Value, Diagnostic>, String);
 
-/// A call's answer, and what became of its arguments.
+/// A cached call: its result and output, and the values of its arguments after the call.
 type Done = (Answer, Vec<Value>);
 
 #[derive(Debug, Default)]
 pub(crate) struct Ledger {
-    /// All steps so far.
+    /// Total number of interpreter steps used by all calls so far.
     pub(crate) spent: u64,
-    /// The call that took most of them: its steps, the function's name and place.
+    /// The most expensive call so far: its step count, function name and source position.
     longest: (u32, String, Spot),
     known: BTreeMap<Key, Done>,
 }
 
 impl Ledger {
-    /// The key of a call, if one like it may be known or is worth to be kept.
+    /// Returns the cache key of a call. Returns `None` if no call has yet been expensive enough to cache, or
+    /// if an argument cannot be encoded.
     pub(crate) fn key(&self, function: u32, given: &[&mut Value]) -> Option<Key> {
         if self.longest.0 < LONG {
             return None;
@@ -39,7 +40,8 @@ impl Ledger {
         given.iter().all(|value| value.spell(&mut key)).then_some(key)
     }
 
-    /// Gives what the same call gave before.
+    /// Returns the cached result for `key`, if any, and applies that call's changes to the arguments in
+    /// `given`.
     pub(crate) fn again(&self, key: &Key, given: &mut [&mut Value]) -> Option<Answer> {
         let (done, left) = self.known.get(key)?;
         for (value, left) in given.iter_mut().zip(left) {
@@ -64,7 +66,7 @@ impl Ledger {
         }
     }
 
-    /// Whether all calls together took no more than so many steps.
+    /// Returns an error if all calls together have taken more than `most` steps.
     pub(crate) fn within(&self, most: u64) -> Result<(), Diagnostic> {
         if self.spent <= most {
             return Ok(());

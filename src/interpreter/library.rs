@@ -1,4 +1,4 @@
-//! The signatures of `std.txt`, read once.
+//! The signatures of the supported standard library functions, parsed once from `std.txt`.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -11,33 +11,35 @@ use crate::machine::Native;
 use crate::natives;
 use crate::types::{Int, Name, Ty};
 
-/// What a function takes and gives.
+/// A function's name, generics, parameter types and return type.
 #[derive(Clone, Debug)]
 pub(crate) struct Signature {
     pub(crate) name: Name,
-    /// The type that has it, with its parameters; `Param("Self")` where it may be any.
+    /// The function's `Self` type with its type parameters, or `None` for a free function. `Param("Self")`
+    /// stands for any type.
     pub(crate) on: Option<Ty>,
     pub(crate) generics: Vec<Name>,
-    /// How many of these, the last ones, are its own and not the type's.
+    /// Number of trailing entries of `generics` that belong to the function rather than to its `Self` type.
     pub(crate) own: usize,
-    /// What it is called on comes first.
+    /// The parameter types, starting with the receiver if there is one.
     pub(crate) params: Vec<Ty>,
     pub(crate) has_self: bool,
     pub(crate) gives: Ty,
-    /// One bit for each parameter that the value may refer to, in the learner's functions.
+    /// Bitmask of the parameters from which the return value may borrow. Only computed for user-defined
+    /// functions.
     pub(crate) lenders: u32,
-    /// Which type must have which trait.
+    /// The trait bounds, as (type, required trait) pairs.
     pub(crate) bounds: Vec<(Ty, Ty)>,
     pub(crate) code: Code,
-    /// Where the learner wrote it.
+    /// Source position of the function's definition in the learner's program.
     pub(crate) at: Spot,
 }
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Code {
-    /// Of the standard library, with its name as `Vec::push`.
+    /// A standard library function: its native implementation and its qualified name, such as `Vec::push`.
     Native(Native, &'static str),
-    /// The learner's, by its place in the program.
+    /// A user-defined function, identified by its index in the program.
     Own(u32),
     /// A trait's method, whose `impl` is chosen when it is called.
     Trait,
@@ -45,33 +47,33 @@ pub(crate) enum Code {
 
 type Block = BTreeMap<&'static str, Signature>;
 
-/// What `of` has under this name; `of` is a block of `std.txt`.
+/// Looks up the standard library function `name` in the `std.txt` block named `of`.
 pub(crate) fn find(of: &str, name: &str) -> Option<&'static Signature> {
     LIBRARY.get(of)?.get(name)
 }
 
-/// All functions that a block has, for those who mistyped one.
+/// Returns the names of all functions in the `std.txt` block named `of`, for spelling suggestions.
 pub(crate) fn all(of: &str) -> impl Iterator<Item = &'static str> {
     LIBRARY.get(of).into_iter().flat_map(|block| block.keys().copied())
 }
 
-/// Each function, by block and name.
+/// Returns every function in `std.txt` as a (block name, function name) pair.
 #[cfg(test)]
 pub(crate) fn names() -> Vec<(&'static str, &'static str)> {
     LIBRARY.iter().flat_map(|(of, block)| block.keys().map(move |name| (*of, *name))).collect()
 }
 
-/// Whether any type has a function of this name.
+/// Returns whether any block of `std.txt` declares a function called `name`.
 pub(crate) fn is_anywhere(name: &str) -> bool {
     LIBRARY.values().any(|block| block.contains_key(name))
 }
 
-/// The name that a type of `std.txt` has in a [`Ty`].
+/// Maps a type name from `std.txt` to the internal name used in [`Ty`].
 fn inside(name: &str) -> &str {
     builtin::find(name).map_or(name, |it| it.name)
 }
 
-/// Words that live as long as the program, for names that stand in every call.
+/// Leaks a string, so that names needed at every call site can be `&'static str`.
 fn keep(text: String) -> &'static str {
     Box::leak(text.into_boxed_str())
 }

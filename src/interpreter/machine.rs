@@ -1,7 +1,7 @@
-//! Runs a program that was read: one call at a time, within limits.
+//! Executes a compiled program, one call at a time and within resource limits.
 //!
-//! Every part that is evaluated and every value that is copied costs a step, so neither an endless loop nor a
-//! list of lists can hold up or fill the machine it runs on.
+//! Evaluating an expression or copying a value costs steps, so neither an infinite loop nor nested lists can
+//! hang the host or exhaust its memory.
 
 mod arithmetic;
 pub(crate) mod difference;
@@ -27,21 +27,22 @@ pub(crate) use arithmetic::{calculate, calculate_float};
 pub(crate) use generics::TypeArguments;
 pub(crate) use order::By;
 
-/// How many steps a call may take.
+/// Maximum number of interpreter steps in one top-level call.
 pub const STEPS: u32 = 100_000;
-/// How many calls may be under way within one another.
+/// Maximum call depth of the interpreted program.
 pub const CALLS: u16 = 64;
-/// How deeply expressions may be nested while they run, over all calls, so that the host's own stack is enough.
+/// Maximum depth of nested expression evaluation across all active calls. Prevents overflow of the host's
+/// stack.
 const NESTING: u16 = 400;
-/// How many parts a list may have.
+/// Maximum number of elements in a list.
 pub(crate) const PARTS: usize = 65_535;
 
-/// A function of the standard library.
+/// The native implementation of a standard library function.
 pub(crate) type Native = fn(&mut Machine<'_>, Vec<Value>, &Site) -> Out;
 
 pub(crate) type Out<T = Value> = Result<T, Stop>;
 
-/// Why an expression has no value.
+/// The reason why evaluation left an expression early: an error, `break`, `continue` or `return`.
 #[derive(Debug)]
 pub(crate) enum Stop {
     Diagnostic(Box<Diagnostic>),
@@ -52,41 +53,45 @@ pub(crate) enum Stop {
 
 pub(crate) struct Machine<'p> {
     pub(crate) program: &'p Program,
-    /// The constants that are borrowed, then a frame for each call under way.
+    /// The value stack: the program's borrowed constants, followed by one frame per active call.
     pub(crate) stack: Vec<Value>,
-    /// Where the slots of the running function begin.
+    /// Stack index of the current function's first slot.
     frame: usize,
     pub(crate) steps: u32,
-    /// Steps that comparisons have cost, and that are not taken yet.
+    /// Steps used by string comparisons that have not yet been deducted from the step budget.
     owed: Cell<usize>,
-    /// Those of the innermost generic function.
+    /// The type arguments of the innermost active generic function, if any.
     type_arguments: Option<TypeArguments>,
-    /// The calls under way, by number: no two calls have the same.
+    /// The unique IDs of the active calls, outermost first.
     calls: Vec<u32>,
     begun: u32,
     nesting: u16,
-    /// The slots of the borrowed constants that were changed or moved since their last use.
+    /// Stack slots of borrowed constants that were mutated or moved, and must be restored before their next
+    /// use.
     used_up: Vec<u16>,
-    /// The style in which the running hand-written `fmt` was asked to write.
+    /// The format options passed to the user-defined `fmt` method that is currently running.
     style: Style<usize>,
-    /// The marked regions that this call has entered, sorted.
+    /// The code coverage regions that this call has entered, sorted.
     pub(crate) entered: Vec<Region>,
-    /// What this call has printed.
+    /// The output printed so far by this call.
     pub(crate) printed: String,
-    /// Calls from lines up to this one to functions below it are recorded in `traced`.
+    /// A source line number. Calls made at or before this line to functions defined after it are recorded in
+    /// `traced`.
     pub(crate) traced_up_to: u32,
     pub(crate) traced: Vec<(&'p str, Spot)>,
     /// The stack slot of a list whose reads are recorded in `last_read`.
     pub(crate) watched: Option<u16>,
-    /// The last two different items of it that were read since an assertion passed, the latest first.
+    /// Indices of the last two distinct elements of the `watched` list that were read since an assertion last
+    /// passed, most recent first.
     pub(crate) last_read: Cell<[Option<u16>; 2]>,
-    /// If they are wanted, the reads within its items, in order.
+    /// The field reads within elements of the `watched` list, in order, or `None` if they are not being
+    /// recorded.
     pub(crate) field_reads: Option<Cell<Vec<places::FieldRead>>>,
 }
 
 impl<'p> Machine<'p> {
     pub(crate) fn new(program: &'p Program, steps: u32) -> Self {
-        // Room for a usual call, so that the stack need not grow.
+        // Enough capacity for a typical call, to avoid reallocation.
         let mut stack = Vec::with_capacity(32);
         stack.extend_from_slice(&program.statics);
         Self {
@@ -111,7 +116,7 @@ impl<'p> Machine<'p> {
         }
     }
 
-    /// Takes `cost` steps, or stops.
+    /// Deducts `cost` from the remaining step budget, or fails if the budget is too small.
     pub(crate) fn pay(&mut self, cost: usize, at: Spot) -> Out<()> {
         match u32::try_from(cost).ok().and_then(|cost| self.steps.checked_sub(cost)) {
             Some(left) => {
@@ -125,7 +130,7 @@ impl<'p> Machine<'p> {
         }
     }
 
-    /// Calls a function of the learner's, whose arguments are on the stack from `start` on.
+    /// Calls a user-defined function whose arguments are on the stack, beginning at index `start`.
     pub(crate) fn call(&mut self, function: u32, start: usize, at: Spot) -> Out {
         let program = self.program;
         let function = &program.functions[function as usize];
@@ -152,7 +157,7 @@ impl<'p> Machine<'p> {
         done
     }
 
-    /// Makes a frame of so many slots; gives the one before it.
+    /// Pushes a stack frame with `slots` slots at index `start`, and returns the start of the caller's frame.
     fn begin(&mut self, start: usize, slots: usize, name: &str, at: Spot) -> Out<usize> {
         if self.calls.len() == usize::from(CALLS) || start + slots > usize::from(u16::MAX) {
             let fault =
@@ -171,7 +176,7 @@ impl<'p> Machine<'p> {
         self.frame = caller;
     }
 
-    /// Whether a reference in it points to what is gone.
+    /// Returns whether `value` contains a reference into a stack frame that has been popped.
     fn is_dangling(&self, value: &Value) -> bool {
         match value {
             Value::Ref(place) => usize::from(place.root) >= self.stack.len(),
@@ -183,8 +188,10 @@ impl<'p> Machine<'p> {
         }
     }
 
-    /// Calls a closure, in the frame that it was made in. If that is gone, as that of a function that gave an iterator, it
-    /// gets one of its own: whatever it needs it has taken along.
+    /// Calls a closure in the stack frame in which it was created.
+    ///
+    /// If that frame is gone, for example because its function returned an iterator, the closure gets a new
+    /// frame. Such a closure has captured everything it needs.
     pub(crate) fn invoke(&mut self, closure: &mut Closure, args: impl IntoIterator<Item = Value>) -> Out {
         let program = self.program;
         let lambda = &program.lambdas[closure.id as usize];
@@ -228,7 +235,7 @@ impl<'p> Machine<'p> {
         Err(Stop::Diagnostic(Box::new(Diagnostic::running(at, what))))
     }
 
-    /// Stops because there is no room for so many values.
+    /// Fails with a diagnostic reporting that a size limit was exceeded.
     pub(crate) fn full<T>(&self, at: Spot, what: impl Into<String>) -> Out<T> {
         Err(Stop::Diagnostic(Box::new(Diagnostic::full(at, what))))
     }
@@ -348,7 +355,8 @@ impl<'p> Machine<'p> {
         }
     }
 
-    /// The rest of `step`, apart so that what is common needs little of the host's stack.
+    /// Evaluates the less common kinds of expression. Separate from `step` so that the common kinds use
+    /// little of the host's stack.
     #[inline(never)]
     fn step_rare(&mut self, ir: &Ir) -> Out {
         match ir {
@@ -418,7 +426,7 @@ impl<'p> Machine<'p> {
                 while let Value::Ref(to) = self.look(place) {
                     place = *to;
                 }
-                // It is put back as it is afterwards: it may count its calls.
+                // Take the closure out and put it back after the call, which may mutate its captured state.
                 let Value::Closure(mut closure) = std::mem::take(self.look_mut(place)) else {
                     return Ok(Value::Gone);
                 };
@@ -482,7 +490,8 @@ impl<'p> Machine<'p> {
     }
 }
 
-/// Gives a fault that has no place yet the one of the loop or call around it.
+/// If `done` is an error without a source position, sets the position to `at`, that of the enclosing loop or
+/// call.
 fn located(done: Out, at: Spot) -> Out {
     done.map_err(|stop| match stop {
         Stop::Diagnostic(mut fault) if fault.at == Spot::default() => {
@@ -500,7 +509,8 @@ impl From<Diagnostic> for Stop {
 }
 
 impl Stop {
-    /// The fault that ended a call; whatever else stops an expression is caught within the call.
+    /// Extracts the error that ended a call. Panics on `break`, `continue` or `return`, which never escape a
+    /// call.
     pub(crate) fn into_fault(self) -> Diagnostic {
         match self {
             Self::Diagnostic(fault) => *fault,
@@ -511,7 +521,7 @@ impl Stop {
     }
 }
 
-/// What stands for code that is still to be written.
+/// Creates the diagnostic for reaching a placeholder for unwritten code.
 pub(crate) fn unwritten(at: Spot) -> Diagnostic {
     Diagnostic { at, when: When::Unwritten, what: "not written yet".to_owned(), help: String::new() }
 }

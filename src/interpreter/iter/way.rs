@@ -1,11 +1,12 @@
-//! What makes an iterator of a value. How the iterator goes on is not known here.
+//! Converts values into iterators, like `IntoIterator`. The parent module advances them.
 
 use super::Iter;
 use crate::machine::{Machine, Out};
 use crate::types::{Int, Ty};
 use crate::value::Value;
 
-/// What makes an iterator of a value, as `Declarations::items` names it, and the numbers of a range without an end.
+/// Describes how to convert a value into an iterator. `how` is the name of the conversion from
+/// `Declarations::items`, and `of` is the integer type of an unbounded range.
 #[derive(Clone, Copy, Debug)]
 #[doc(hidden)]
 pub struct Way {
@@ -15,7 +16,7 @@ pub struct Way {
 }
 
 impl Way {
-    /// For values of this type.
+    /// Returns the iterator conversion for values of type `ty`.
     pub(crate) fn of(ty: &Ty, machine: &Machine<'_>) -> Self {
         let (item, how) = machine.program.world.items(ty).unwrap_or((Ty::Never, "values"));
         let is_hashed = ty.pointee().is("HashMap") || ty.pointee().is("HashSet");
@@ -45,7 +46,7 @@ impl Way {
 }
 
 impl Iter {
-    /// The sorted items of a hash collection, in the order of its walks.
+    /// Reorders the sorted items of a `HashMap` or `HashSet` into its simulated iteration order.
     pub(crate) fn hashed(self, machine: &mut Machine<'_>) -> Out<Self> {
         let mut sorted = self.rest(machine)?;
         let items: Vec<Value> = hash_order(sorted.len()).map(|at| std::mem::take(&mut sorted[at])).collect();
@@ -53,10 +54,10 @@ impl Iter {
     }
 }
 
-/// The order in which a hash collection of so many items is walked, as places in their sorted order.
+/// Returns the iteration order of a hash collection with `length` items, as indices into the sorted items.
 ///
-/// It begins in the middle and goes round in strides. So of several items the least is never first, and the greatest never last.
-/// Runs depend on it: it never changes.
+/// The order starts in the middle and wraps around with a fixed stride. With two or more items, the smallest
+/// is therefore never first and the largest never last. Runs depend on this order, so it must never change.
 pub(crate) fn hash_order(length: usize) -> impl Iterator<Item = usize> {
     let is_coprime = |stride: &usize| {
         let (mut a, mut b) = (length, *stride);
@@ -69,7 +70,8 @@ pub(crate) fn hash_order(length: usize) -> impl Iterator<Item = usize> {
     std::iter::successors(Some(length / 2), move |at| (at + stride).checked_rem(length)).take(length)
 }
 
-/// Items as an iterator of any kind that has them; `place` is where a borrowed list stands.
+/// Converts an iterator, a list, an enum value such as an `Option`, or a borrowed list into an iterator. Any
+/// other value gives an empty iterator.
 pub(crate) fn of(value: Value, machine: &Machine<'_>) -> Iter {
     match value {
         Value::Iter(iter) => *iter,

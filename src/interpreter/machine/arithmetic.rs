@@ -1,4 +1,4 @@
-//! Numbers as the compiled program calculates with them.
+//! Arithmetic and casts with the semantics of compiled Rust.
 
 use std::time::Duration;
 
@@ -10,7 +10,7 @@ use crate::types::{Int, Ty};
 use crate::value::Value;
 
 impl Machine<'_> {
-    /// `value as ty`
+    /// Evaluates the cast `value as ty`.
     pub(super) fn cast(&self, value: Value, ty: u32) -> Value {
         match (value, self.int(ty)) {
             (Value::Int(value), Some(int)) => Value::Int(int.wrap(value)),
@@ -71,7 +71,7 @@ impl Machine<'_> {
     }
 }
 
-/// What rustc's debug build calculates, or the words with which it panics.
+/// Applies an integer operator as a debug build of Rust would. Returns the result or the panic message.
 pub(crate) fn calculate(math: Math, int: Int, a: i128, b: i128) -> Result<i128, &'static str> {
     let shift = |what| u32::try_from(b).ok().filter(|by| *by < int.bits()).ok_or(what);
     let (value, what) = match math {
@@ -102,14 +102,15 @@ pub(crate) fn calculate_float(math: Math, a: f64, b: f64) -> f64 {
     }
 }
 
-/// The `Duration` of so many nanoseconds.
+/// Converts a number of nanoseconds to a `Duration`.
 #[must_use]
 pub fn duration(nanos: i128) -> Duration {
     const SECOND: i128 = 1_000_000_000;
     Duration::new((nanos / SECOND) as u64, (nanos % SECOND) as u32)
 }
 
-/// Calculates with nanoseconds, and with the `u32` that multiplies or divides them.
+/// Applies an operator to durations in nanoseconds. For multiplication and division, one operand is a `u32`
+/// scalar.
 fn calculate_duration(math: Math, a: i128, b: i128) -> Result<i128, &'static str> {
     let (nanos, what) = match math {
         Math::Add => (a.checked_add(b), "overflow when adding durations"),

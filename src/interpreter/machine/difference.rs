@@ -1,4 +1,4 @@
-//! Where the sides of a failed `assert_eq!` first differ: an index, a key or a field.
+//! Finds the index, key or field at which the two sides of a failed `assert_eq!` first differ.
 
 use std::cmp::Ordering;
 
@@ -8,13 +8,15 @@ use crate::ir::Site;
 use crate::types::Ty;
 use crate::value::Value;
 
-/// How many characters of a value or a key are shown, and of the path to it.
+/// Maximum number of characters shown of a value or key. `MAX_PATH` is the limit for the path to it.
 const MAX_VALUE: usize = 40;
 const MAX_PATH: usize = 80;
 
-/// [`super::words::stop`] for `assert_eq!`, whose sides are the template's last two values.
+/// Reports a failed `assert_eq!` through [`super::words::stop`]. The two sides are the last two format
+/// arguments.
 ///
-/// The difference goes into the help and costs no steps, since a run's hash depends on the message and the steps.
+/// The first difference is described in the help text and costs no steps, because a run's hash depends on the
+/// message and the step count.
 pub(crate) fn stop_unequal(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> Out {
     let (values, types) = (args[1].clone(), m.resolved(&m.program.types[site.on as usize]));
     let mut stopped = super::words::stop(m, args, site);
@@ -43,7 +45,8 @@ fn sentence(path: &str, left: &str, right: &str) -> String {
 }
 
 impl Machine<'_> {
-    /// Describes two unequal values at `path`. Empty if the whole sides are all that there is to show.
+    /// Describes the first difference between two unequal values located at `path`. Returns an empty string
+    /// if there is nothing more specific to show than the two whole values.
     fn difference(&mut self, left: &Value, right: &Value, ty: &Ty, path: &str) -> Out<String> {
         let (world, ty) = (&self.program.world, ty.pointee());
         let (left, right) = (self.unlent(left)?, self.unlent(right)?);
@@ -102,7 +105,8 @@ impl Machine<'_> {
         self.both_sides(left.get(shorter), right.get(shorter), item, &format!("{path}[{shorter}]"))
     }
 
-    /// For sets, and for maps, which have a second type. `order` is that of the keys.
+    /// Describes the first difference between two sets or maps. `types` holds the key type and, for maps, the
+    /// value type. `order` is the ordering of the keys.
     fn key_difference(
         &mut self,
         left: &[Value],

@@ -1,4 +1,5 @@
-//! Calls of a trait's method. A generic function is checked once, so the `impl` is chosen when its type arguments are known.
+//! Dispatches trait method calls. A generic function is type-checked only once, so the `impl` is chosen at
+//! run time, when the type arguments are known.
 
 use super::{Machine, Out, calculate, calculate_float};
 use crate::diagnostic::Spot;
@@ -7,7 +8,8 @@ use crate::ir::Site;
 use crate::types::Ty;
 use crate::value::Value;
 
-/// Calls the [`Ty::member`] `site.on`. `site.key` is a tuple of the method's own type arguments.
+/// Calls the trait method identified by `site.on`, which is a [`Ty::member`]. `site.key` is a tuple of the
+/// method's own type arguments.
 pub(crate) fn dispatch(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> Out {
     let program = m.program;
     let method = m.resolved(&program.types[site.on as usize]);
@@ -35,7 +37,8 @@ pub(crate) fn dispatch(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> Ou
 }
 
 impl Machine<'_> {
-    /// Calls a function of an `impl`. `types` are the arguments of the `impl`, and then those of the function.
+    /// Calls a function of an `impl` block. `types` holds the type arguments of the block, followed by those
+    /// of the function.
     pub(crate) fn call_impl(
         &mut self,
         block: &Impl,

@@ -1,6 +1,7 @@
-//! What type parameters stand for while a generic function runs, and calls of the traits that a learner wrote by hand.
+//! Tracks type arguments while a generic function runs, and calls user-defined implementations of standard
+//! traits.
 //!
-//! Values do not know their types, and both their order and their text depend on them.
+//! Values carry no type information, yet both their ordering and their formatting depend on their type.
 
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -12,11 +13,11 @@ use crate::ir::TyId;
 use crate::types::{MAX_TYPE_PARTS, Name, Ty};
 use crate::value::{Place, Value};
 
-/// Each type parameter of a call, with its type.
+/// The type arguments of a call, as (parameter name, concrete type) pairs.
 pub(crate) type TypeArguments = Arc<[(Name, Ty)]>;
 
 impl Machine<'_> {
-    /// A type of the running function, without type parameters.
+    /// Substitutes the current function's type arguments for the type parameters in `ty`.
     pub(crate) fn resolved<'t>(&self, ty: &'t Ty) -> Cow<'t, Ty> {
         let Some(arguments) = &self.type_arguments else { return Cow::Borrowed(ty) };
         Cow::Owned(self.program.world.normalised(ty.map(&mut |part| match part {
@@ -25,7 +26,7 @@ impl Machine<'_> {
         })))
     }
 
-    /// [`Machine::call`] for a function with type parameters.
+    /// Calls a generic function like [`Machine::call`], after resolving its type arguments.
     #[inline(never)]
     pub(super) fn call_generic(
         &mut self,
@@ -41,11 +42,12 @@ impl Machine<'_> {
         self.call_with(function, arguments, start, at)
     }
 
-    /// Calls a hand-written `eq`, `cmp`, `partial_cmp` or `fmt` of a type with these arguments in `<…>`.
+    /// Calls a user-defined `eq`, `cmp`, `partial_cmp` or `fmt` method. `types` holds the type arguments of
+    /// its `Self` type.
     pub(super) fn call_written(&mut self, written: &Written, types: &[Ty], args: [Value; 2]) -> Out {
         let start = self.stack.len();
         self.stack.extend(args);
-        // The place is the function's own, so that the call is not traced as one from the text to what stands below it.
+        // Use the function's own position as the call site, so that the call is not recorded in `traced`.
         if types.is_empty() {
             return self.call(written.function, start, written.at);
         }
@@ -69,7 +71,8 @@ impl Machine<'_> {
         done
     }
 
-    /// A direct reference to a value. One that stands nowhere is copied onto the stack, and the caller takes it off.
+    /// Returns a direct reference to `value`. A value that is not already a reference is copied onto the
+    /// stack, and the caller must pop it.
     pub(super) fn lend(&mut self, value: &Value) -> Out {
         if let Value::Ref(place) = value {
             return Ok(Value::Ref(self.to_list(*place)));

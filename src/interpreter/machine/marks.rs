@@ -1,11 +1,12 @@
-//! Records the marked regions that a call enters.
+//! Records the code coverage regions that a call enters.
 
 use super::{Machine, Out};
 use crate::coverage::Region;
 use crate::ir::Ir;
 
 impl Machine<'_> {
-    /// Gives back the step and the level that the mark has taken, so that limits are reached as without it.
+    /// Records `region` as covered and evaluates `inner`. Refunds the step and nesting level used by the
+    /// coverage marker, so that measuring coverage does not change when a limit is reached.
     #[cold]
     pub(super) fn run_marked(&mut self, region: Region, inner: &Ir) -> Out {
         if let Err(place) = self.entered.binary_search(&region) {

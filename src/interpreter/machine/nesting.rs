@@ -1,21 +1,22 @@
-//! Bounds how deeply iterators and closures hold one another.
+//! Limits the nesting depth of iterators and closures.
 //!
-//! All iterators of an item type have one type here, so a loop can wrap one in itself, which `rustc` refuses. Without a bound,
-//! that would overflow the host's stack or, with `cycle`, fill its memory.
+//! In the interpreter, all iterators with the same item type have the same type. A loop can therefore wrap an
+//! iterator repeatedly, which `rustc` rejects. Without a limit, that would overflow the host's stack or, with
+//! `cycle`, exhaust its memory.
 
 use super::{Machine, Out};
 use crate::diagnostic::Spot;
 use crate::iter::Iter;
 use crate::value::{Closure, Value};
 
-/// How many levels of iterators, closures and lists a new iterator or closure may have.
+/// Maximum nesting depth of iterators, closures and lists within a new iterator or closure.
 const LEVELS: usize = 100;
 
-/// So many parts that are looked at cost one step.
+/// Number of values that the nesting check may visit for the cost of one interpreter step.
 const PARTS_A_STEP: usize = 16;
 
 impl Machine<'_> {
-    /// Passes on an iterator or a closure that was just made, unless it is nested too deeply.
+    /// Returns the newly created iterator or closure `made`, or fails if it is nested too deeply.
     #[inline(never)]
     pub(super) fn bounded(&mut self, made: Value, at: Spot) -> Out {
         let mut count = Count(0);
@@ -26,7 +27,8 @@ impl Machine<'_> {
     }
 }
 
-/// How many parts were looked at. Each method says whether its argument has at most so many levels.
+/// A nesting depth checker that counts the values it visits. Each method returns whether its argument is at
+/// most `levels` deep.
 struct Count(usize);
 
 impl Count {

@@ -1,4 +1,4 @@
-//! Values in their order: part by part as `derive` orders them, or by their type where that has an order of its own.
+//! Compares values, either field by field like the derived traits or with their type's custom ordering.
 
 use std::borrow::Cow;
 use std::cmp::Ordering;
@@ -11,10 +11,11 @@ use crate::iter::payload;
 use crate::types::Ty;
 use crate::value::Value;
 
-/// Comparing texts costs a step for so many bytes.
+/// Number of string bytes that can be compared for the cost of one interpreter step.
 const BYTES_A_STEP: usize = 256;
 
-/// The type of what is compared, if its values alone do not tell their order or equality.
+/// Selects how values are compared. Holds their type if it has custom ordering or equality, and `None` for
+/// the derived comparison.
 pub(crate) struct By(Option<Ty>);
 
 impl By {
@@ -26,7 +27,8 @@ impl By {
 }
 
 impl Relation {
-    /// Whether it holds between values in this order.
+    /// Returns whether this comparison operator is true for operands with the given ordering. `None` means
+    /// that they are incomparable.
     pub(crate) fn holds(self, order: Option<Ordering>) -> bool {
         match (self, order) {
             (relation, None) => relation == Self::Unequal,
@@ -41,7 +43,8 @@ impl Relation {
 }
 
 impl Machine<'_> {
-    /// The derived order, references followed on both sides. Values without one count as unequal.
+    /// Compares two values as a derived `Ord` would, following references. Incomparable values give
+    /// `Greater`, so they count as unequal.
     pub(crate) fn order(&self, a: &Value, b: &Value) -> Ordering {
         self.derived(a, b).unwrap_or(Ordering::Greater)
     }
@@ -57,7 +60,8 @@ impl Machine<'_> {
             (Value::Float(a), Value::Float(b)) => a.partial_cmp(b),
             (Value::Str(a), Value::Str(b)) => {
                 self.owed.set(self.owed.get().saturating_add(a.len().min(b.len()) / BYTES_A_STEP));
-                // A call that cannot pay ends before it uses the answer.
+                // Skip the comparison if it exceeds the step budget: the call will fail before using the
+                // result.
                 (self.owed.get() <= self.steps as usize).then(|| a.cmp(b))
             }
             (Value::Ref(a), b) if a.is_stretch => match b {
@@ -77,7 +81,7 @@ impl Machine<'_> {
         }
     }
 
-    /// Takes the steps that comparisons of long texts have cost.
+    /// Deducts the deferred cost of long string comparisons from the step budget.
     pub(super) fn pay_owed(&mut self, at: Spot) -> Out<()> {
         match self.owed.take() {
             0 => Ok(()),
@@ -85,7 +89,7 @@ impl Machine<'_> {
         }
     }
 
-    /// An operator such as `<`.
+    /// Evaluates a comparison operator such as `<`.
     pub(super) fn compare(&mut self, relation: Relation, ty: TyId, a: &Value, b: &Value) -> Out<bool> {
         if let (Value::Int(a), Value::Int(b)) = (a, b) {
             return Ok(relation.holds(Some(a.cmp(b))));
@@ -103,24 +107,24 @@ impl Machine<'_> {
         self.pay_owed(Spot::default()).map(|()| holds)
     }
 
-    /// How values of this type are ordered.
+    /// Determines whether values of type `ty` use the derived comparison or a custom one.
     pub(crate) fn by(&self, ty: &Ty) -> By {
         let ty = self.resolved(ty);
         By(self.program.world.has_own_order(&ty).then(|| ty.into_owned()))
     }
 
-    /// How a function of the standard library orders what it compares.
+    /// Returns the comparison (derived or custom) that the standard library call at `site` must use.
     pub(crate) fn by_site(&self, site: &Site) -> By {
         site.key.map_or(By::DERIVED, |key| self.by(&self.program.types[key as usize]))
     }
 
-    /// `Ord::cmp`.
+    /// Compares two interpreted values like `Ord::cmp`.
     pub(crate) fn total_order(&mut self, a: &Value, b: &Value, by: &By) -> Out<Ordering> {
         let Some(ty) = &by.0 else { return Ok(self.order(a, b)) };
         Ok(self.typed(a, b, ty, "cmp")?.unwrap_or(Ordering::Greater))
     }
 
-    /// `PartialOrd::partial_cmp`.
+    /// Compares two interpreted values like `PartialOrd::partial_cmp`.
     pub(crate) fn partial_order(&mut self, a: &Value, b: &Value, by: &By) -> Out<Option<Ordering>> {
         let Some(ty) = &by.0 else { return Ok(self.derived(a, b)) };
         self.typed(a, b, ty, "partial_cmp")
@@ -130,13 +134,13 @@ impl Machine<'_> {
         by.0.as_ref().is_some_and(|ty| self.program.world.has_own_equality(ty))
     }
 
-    /// `PartialEq::eq`.
+    /// Compares two interpreted values like `PartialEq::eq`.
     pub(crate) fn equal(&mut self, a: &Value, b: &Value, by: &By) -> Out<bool> {
         let Some(ty) = &by.0 else { return Ok(self.order(a, b).is_eq()) };
         Ok(self.typed(a, b, ty, "eq")? == Some(Ordering::Equal))
     }
 
-    /// Whether a relation holds, by `PartialEq` or `PartialOrd`.
+    /// Returns whether `relation` holds between `a` and `b`, using `PartialEq` or `PartialOrd`.
     pub(crate) fn is(&mut self, a: &Value, relation: Relation, b: &Value, by: &By) -> Out<bool> {
         if matches!(relation, Relation::Equal | Relation::Unequal) {
             return Ok(self.equal(a, b, by)? == (relation == Relation::Equal));
@@ -144,7 +148,8 @@ impl Machine<'_> {
         Ok(relation.holds(self.partial_order(a, b, by)?))
     }
 
-    /// Orders by the type, and calls the learner's `method` where a part has it.
+    /// Compares two values of type `ty` recursively, calling the user-defined `method` on any component whose
+    /// type implements it.
     #[inline(never)]
     fn typed(&mut self, a: &Value, b: &Value, ty: &Ty, method: &str) -> Out<Option<Ordering>> {
         let (world, ty) = (&self.program.world, ty.pointee());
@@ -196,7 +201,7 @@ impl Machine<'_> {
         Ok(Some(a.parts().len().cmp(&b.parts().len())))
     }
 
-    /// The value itself, or a copy of what it refers to.
+    /// Returns a copy of the referent if `value` is a reference, and otherwise `value` itself.
     pub(super) fn unlent<'v>(&mut self, value: &'v Value) -> Out<Cow<'v, Value>> {
         match value {
             Value::Ref(place) => self.copy(self.to_list(*place)).map(Cow::Owned),

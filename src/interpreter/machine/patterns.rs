@@ -1,14 +1,15 @@
-//! Patterns: whether they fit, and what they bind.
+//! Matches patterns and binds their variables at run time.
 
 use super::{Machine, Out};
 use crate::diagnostic::Spot;
 use crate::ir::{Binding, Ir, Pat};
 use crate::value::{Place, Value};
 
-/// Counts through the combinations of a pattern's alternatives, from left to right.
+/// Enumerates the combinations of matching alternatives in a pattern's or-patterns, from left to right.
 #[derive(Default)]
 struct Choices {
-    /// For each or-pattern on the way: the alternative that is taken, and how many fit.
+    /// For each or-pattern visited, the index of the chosen alternative and the number of matching
+    /// alternatives.
     taken: Vec<(usize, usize)>,
     next: usize,
 }
@@ -22,7 +23,7 @@ impl Choices {
         self.taken[self.next - 1].0
     }
 
-    /// Goes on to the next combination, if there is one.
+    /// Advances to the next combination of alternatives. Returns `false` if there is none.
     fn advance(&mut self) -> bool {
         let Some(last) = self.taken.iter().rposition(|(taken, fitting)| taken + 1 < *fitting) else {
             return false;
@@ -35,7 +36,7 @@ impl Choices {
 }
 
 impl Machine<'_> {
-    /// Whether a pattern fits what stands at a place. Binds nothing.
+    /// Returns whether `pat` matches the value at `place`, without binding any variables.
     pub(super) fn fits(&mut self, pat: &Pat, place: Place) -> Out<bool> {
         Ok(match pat {
             Pat::Any | Pat::Bind(_, _, None) => true,
@@ -91,12 +92,13 @@ impl Machine<'_> {
         Ok(true)
     }
 
-    /// Binds the names of a pattern that fits.
+    /// Binds the variables of `pat`, which must match the value at `place`.
     pub(crate) fn bind(&mut self, pat: &Pat, place: Place) -> Out<()> {
         self.bind_chosen(&mut None, pat, place)
     }
 
-    /// Binds each way in which a pattern fits, until the guard accepts one.
+    /// Binds each matching combination of or-pattern alternatives in turn until `guard` is true. Returns
+    /// whether the guard accepted one.
     pub(super) fn bind_guarded(&mut self, pat: &Pat, place: Place, guard: &Ir) -> Out<bool> {
         let mut choices = Some(Choices::default());
         loop {
@@ -115,7 +117,8 @@ impl Machine<'_> {
         }
     }
 
-    /// Without `choices`, each or-pattern binds its first alternative that fits.
+    /// Binds the variables of `pat`, using `choices` to select or-pattern alternatives. If `choices` is
+    /// `None`, each or-pattern uses its first matching alternative.
     fn bind_chosen(&mut self, choices: &mut Option<Choices>, pat: &Pat, place: Place) -> Out<()> {
         match pat {
             Pat::Any | Pat::Value(_) | Pat::Range(..) => Ok(()),
@@ -170,7 +173,7 @@ impl Machine<'_> {
     }
 }
 
-/// Whether binding the pattern takes something away from where it was.
+/// Returns whether binding `pat` moves anything out of the matched value.
 fn arm_moves(pat: &Pat) -> bool {
     match pat {
         Pat::Any | Pat::Value(_) | Pat::Range(..) => false,

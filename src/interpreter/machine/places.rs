@@ -1,15 +1,15 @@
-//! Places: where values lie on the stack, how references are followed to them, and what is read and changed there.
+//! Resolves place expressions to stack locations, follows references, and reads and mutates the values there.
 
 use super::{Machine, Out, PARTS};
 use crate::diagnostic::Spot;
 use crate::ir::{At, Taking};
 use crate::value::{Place, Value};
 
-/// A field, and the part of it if only that was read.
+/// A recorded read: the index of the field, and the index of its subfield if only that was read.
 pub(crate) type FieldRead = (u16, Option<u16>);
 
 impl Machine<'_> {
-    /// A length as the host counts, if a list may be that long.
+    /// Converts `value` to a list length, or fails if it exceeds the maximum.
     pub(crate) fn count(&self, value: &Value, at: Spot) -> Out<usize> {
         match value.number().and_then(|count| usize::try_from(count).ok()) {
             Some(count) if count <= PARTS => Ok(count),
@@ -17,13 +17,14 @@ impl Machine<'_> {
         }
     }
 
-    /// The value of a variable or field, which is quicker to get than its place. Nothing for what needs `find`.
+    /// Returns the value of a simple variable or field without computing its location. Returns `None` if the
+    /// expression needs the slower `find`.
     pub(super) fn peek(&self, at: &At) -> Option<&Value> {
         match at {
             At::Slot(slot) => self.stack.get(self.frame + usize::from(*slot)),
             At::Part(of, part) => self.peek(of)?.parts().get(usize::from(*part)),
             At::Deref(of) => match self.peek(of)? {
-                // Only `find` gives the whole path of a read.
+                // Recording a field read needs its full path, which only `find` computes.
                 Value::Ref(to) if !to.is_stretch && self.field_reads.is_none() => Some(self.look(*to)),
                 _ => None,
             },
@@ -31,7 +32,7 @@ impl Machine<'_> {
         }
     }
 
-    /// Where a place is just now.
+    /// Evaluates a place expression to its current location on the stack.
     pub(crate) fn find(&mut self, at: &At) -> Out<Place> {
         match at {
             At::Slot(slot) => Ok(Place::slot(self.frame + usize::from(*slot))),
@@ -116,7 +117,7 @@ impl Machine<'_> {
         if let Value::Ref(to) = self.look(place) { *to } else { place }
     }
 
-    /// The value at a place; of a stretch, the whole list.
+    /// Returns the value at `place`. If `place` is a subslice, returns the whole underlying list.
     pub(crate) fn look(&self, place: Place) -> &Value {
         if self.watched == Some(place.root) {
             self.record_read(place);
@@ -155,7 +156,7 @@ impl Machine<'_> {
         value
     }
 
-    /// The items of the list at a place, or of the stretch.
+    /// Returns the elements of the list or subslice at `place`.
     pub(crate) fn items(&self, place: Place) -> &[Value] {
         let parts = self.look(place).parts();
         if place.is_stretch {
@@ -170,12 +171,12 @@ impl Machine<'_> {
         if place.is_stretch { &mut parts[usize::from(place.start)..usize::from(place.end)] } else { parts }
     }
 
-    /// The list at a place, to add to and take from.
+    /// Returns the list at `place` as a `Vec`, so that elements can be added or removed.
     pub(crate) fn list_mut(&mut self, place: Place) -> &mut Vec<Value> {
         self.look_mut(place).parts_mut().expect("it is a list")
     }
 
-    /// What stands at a place, copied and paid for.
+    /// Copies the value at `place` and deducts the cost from the step budget.
     pub(crate) fn copy(&mut self, place: Place) -> Out {
         if place.is_stretch {
             let items = self.items(place).to_vec();
@@ -192,7 +193,8 @@ impl Machine<'_> {
         Ok(value)
     }
 
-    /// A struct or tuple that has only these fields of the one at a place.
+    /// Captures individual fields for a closure. Returns a struct or tuple that contains only the given
+    /// `fields` of the value at `at`.
     pub(super) fn take_fields(&mut self, at: &At, fields: &[(Vec<u16>, Taking)]) -> Out {
         let (whole, mut taken, mut copied) = (self.find(at)?, Value::Gone, 0);
         for (way, how) in fields {
@@ -213,12 +215,12 @@ impl Machine<'_> {
         self.pay(1 + copied / 16, Spot::default()).map(|()| taken)
     }
 
-    /// What stands behind all references. It is no stretch of a list.
+    /// Follows all references and returns the final value. `value` must not refer to a subslice.
     pub(crate) fn referent<'v>(&'v self, value: &'v Value) -> &'v Value {
         if let Value::Ref(place) = value { self.look(self.to_list(*place)) } else { value }
     }
 
-    /// Follows references up to the list itself, or to a stretch of one.
+    /// Follows references from `place` until it reaches a subslice or a value that is not a reference.
     pub(crate) fn to_list(&self, mut place: Place) -> Place {
         while !place.is_stretch
             && let Value::Ref(to) = self.look(place)

@@ -1,4 +1,5 @@
-//! Texts with values in them: for panics, for printing, and for `format!`. Also the limits on every text that a program makes.
+//! String formatting for panics, printing and `format!`, and the size limits on all strings that a program
+//! creates.
 
 use super::writer::Writer;
 use super::{Machine, Out};
@@ -8,45 +9,46 @@ use crate::ir::{Count, Piece, Site, Style};
 use crate::types::Ty;
 use crate::value::Value;
 
-/// How long a printed text or that of a panic may be.
+/// Maximum length of a printed message or a panic message, in characters.
 const LENGTH: usize = 300;
 
-/// How many bytes a `String` may have.
+/// Maximum length of a `String`, in bytes.
 const MAX_STRING: usize = 65_535;
 
-/// After so many bytes or lines of one call's output, the rest is dropped.
+/// Number of bytes after which a call's further output is dropped. `PRINTED_LINES` is the limit in lines.
 const PRINTED_BYTES: usize = 1_000;
 const PRINTED_LINES: usize = 12;
 
-/// So many bytes that are written or searched cost one step.
+/// Number of string bytes that can be written or searched for the cost of one interpreter step.
 const BYTES_A_STEP: usize = 16;
 
-/// Stops with a text. As for all templates, the arguments are the template's number and a list of its values.
+/// Makes the interpreted program panic with a formatted message. As for all formatting functions, `args`
+/// holds the index of the format string and a list of its arguments.
 pub(crate) fn stop(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> Out {
     let told = shortened(m.filled(args, site, Writer::of_message())?);
     m.fail(site.at, told)
 }
 
-/// Prints a template.
+/// Formats a message and appends it to the call's printed output.
 pub(crate) fn print(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> Out {
     m.print(site, |m| m.filled(args, site, Writer::of_message()).map(shortened))?;
     Ok(Value::unit())
 }
 
-/// Makes a `String` of a template.
+/// Implements `format!`.
 pub(crate) fn format(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> Out {
     let text = m.filled(args, site, Writer::of_value())?;
     m.string(&text)
 }
 
-/// `to_string`.
+/// Implements `ToString::to_string`.
 pub(crate) fn to_string(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> Out {
     let (mut writer, ty) = (Writer::of_value(), m.resolved(&m.program.types[site.on as usize]));
     args.into_iter().try_for_each(|value| m.display(&value, &ty, &mut writer))?;
     m.string(&writer.text)
 }
 
-/// Prints a value behind a label, and gives the value back.
+/// Implements `dbg!`: prints a label followed by a value, and returns the value.
 pub(crate) fn dbg(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> Out {
     let Ok([label, value]) = <[Value; 2]>::try_from(args) else { unreachable!("`dbg!` passes both") };
     m.print(site, |m| {
@@ -56,7 +58,7 @@ pub(crate) fn dbg(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> Out {
     Ok(value)
 }
 
-/// Cuts a long text, and keeps its final line break.
+/// Truncates a long message with an ellipsis, keeping any trailing newline.
 fn shortened(mut told: String) -> String {
     if let Some((end, _)) = told.char_indices().nth(LENGTH) {
         told.replace_range(end..told.trim_end_matches('\n').len().max(end), "…");
@@ -64,7 +66,7 @@ fn shortened(mut told: String) -> String {
     told
 }
 
-/// The lines of one call's output; `…` stands for what was dropped.
+/// Splits a call's printed output into lines, replacing those beyond the limit with `…`.
 pub(crate) fn lines(printed: &str) -> Vec<String> {
     let mut lines: Vec<String> = printed.lines().take(PRINTED_LINES + 1).map(str::to_owned).collect();
     if let Some(last) = lines.get_mut(PRINTED_LINES) {
@@ -90,14 +92,14 @@ impl Writer {
 }
 
 impl Machine<'_> {
-    /// A new text as a value, paid for.
+    /// Creates a string value, checking its length and deducting its cost from the step budget.
     pub(crate) fn string(&mut self, text: &str) -> Out {
         self.check_length(text.len())?;
         self.pay_bytes(text.len())?;
         Ok(Value::Str(text.into()))
     }
 
-    /// Stops if a `String` cannot have so many bytes.
+    /// Fails if `bytes` exceeds the maximum length of a `String`.
     pub(crate) fn check_length(&self, bytes: usize) -> Out<()> {
         if bytes > MAX_STRING {
             return self.full(Spot::default(), format!("a `String` can have {MAX_STRING} bytes here"));
@@ -105,19 +107,20 @@ impl Machine<'_> {
         Ok(())
     }
 
-    /// Takes the steps for writing or searching so many bytes.
+    /// Deducts the cost of writing or searching `bytes` bytes from the step budget.
     pub(crate) fn pay_bytes(&mut self, bytes: usize) -> Out<()> {
         self.pay(bytes / BYTES_A_STEP, Spot::default())
     }
 
-    /// A text with a value behind it as `{:?}` writes it, for a message.
+    /// Returns `text` followed by `value` formatted with `{:?}`, for use in a message.
     pub(crate) fn debug(&mut self, text: String, value: &Value, ty: &Ty) -> Out<String> {
         let mut writer = Writer { text, style: Style::debug(), ..Writer::of_message() };
         self.display(value, &self.resolved(ty), &mut writer)?;
         Ok(writer.text)
     }
 
-    /// Adds to the call's output. Once that is full, `text` is not worked out any more.
+    /// Appends the result of `text` to the call's printed output. Once the output is full, `text` is no
+    /// longer evaluated.
     fn print(&mut self, site: &Site, text: impl FnOnce(&mut Self) -> Out<String>) -> Out<()> {
         if self.printed.len() <= PRINTED_BYTES {
             let text = text(self)?;
@@ -129,7 +132,7 @@ impl Machine<'_> {
         Ok(())
     }
 
-    /// A template with its values.
+    /// Renders a format string with its arguments.
     fn filled(&mut self, args: Vec<Value>, site: &Site, mut writer: Writer) -> Out<String> {
         let (program, types) = (self.program, self.resolved(&self.program.types[site.on as usize]));
         let (Ok([Value::Int(template), Value::List(values)]), Ty::Tuple(types)) =
@@ -139,7 +142,7 @@ impl Machine<'_> {
         };
         let pieces = &program.templates[template as usize];
         if writer.is_value {
-            // Empty values cost no bytes.
+            // Charge per piece too, because values that format as empty strings would otherwise be free.
             self.pay(pieces.len() / 4, site.at)?;
         }
         for piece in pieces {
@@ -172,7 +175,8 @@ impl Machine<'_> {
         }
     }
 
-    /// Writes a value in the writer's style, by the learner's `Display` or `Debug` where there is one.
+    /// Formats a value with the writer's options, calling a user-defined `Display` or `Debug` implementation
+    /// where there is one.
     fn display(&mut self, value: &Value, ty: &Ty, into: &mut Writer) -> Out<()> {
         if !into.style.is_debug && self.program.world.written(ty, "fmt").is_some() {
             return self.call_fmt("fmt", value, ty, into);
