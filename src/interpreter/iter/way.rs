@@ -89,7 +89,7 @@ mod tests {
     use super::hash_order;
 
     #[test]
-    fn a_hash_walk_meets_each_item_once_and_is_never_sorted() {
+    fn hash_order_is_a_permutation_and_never_sorted() {
         for length in 0..200 {
             let mut order: Vec<usize> = hash_order(length).collect();
             assert!(length < 2 || order[0] != 0 && order[length - 1] != length - 1, "{order:?}");
