@@ -1,7 +1,8 @@
-//! The whole run in a strip above the timeline's slider: how much happened when, and where messages were lost.
+//! An overview of the whole run, shown above the timeline slider: how many events happened when, and where
+//! messages were lost.
 //!
-//! It goes by turns, as the slider does, and covers all turns that are kept, those behind the present too.
-//! Must not know how it is painted.
+//! Like the slider, it is measured in turns. It covers all recorded turns, including those after the current
+//! position. Must not depend on how it is painted.
 
 use lightcone_engine::base::TrueTime;
 use lightcone_engine::sim::Trace;
@@ -11,19 +12,19 @@ use crate::index::Index;
 use crate::shape::{Drawing, Figure, Point, Shape, Style};
 use crate::theme::Tone;
 
-/// The whole run in a strip.
+/// A histogram of the events and lost messages of a whole run, shown above the timeline slider.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Strip {
-    /// How many events each piece holds; all pieces together hold all kept events that turns brought.
+    /// The number of events in each bucket. Together the buckets cover the events of all recorded turns.
     pub events: Vec<u32>,
-    /// How many losses each piece holds.
+    /// The number of lost messages in each bucket.
     pub losses: Vec<u32>,
-    /// Where the present is, from 0 to 1.
+    /// The current position in the run, from 0 to 1.
     pub now: f64,
 }
 
 impl Strip {
-    /// A strip of so many pieces, for a trace that the index has followed.
+    /// Builds a histogram with `pieces` buckets. `index` must be up to date with `trace`.
     pub fn new(trace: &Trace, index: &Index, pieces: usize) -> Self {
         let (turns, pieces) = (trace.kept_turns(), pieces.max(1));
         let share = |turn: u64| (turn * pieces as u64).checked_div(turns).unwrap_or(0) as usize;
@@ -31,7 +32,7 @@ impl Strip {
         for at in index.loss_times() {
             losses[share(turn_at(trace, at)).min(pieces - 1)] += 1;
         }
-        // The first event behind a piece's last turn; behind the last turn of all, there are the kept ones.
+        // The index of a bucket's first event. Past the last turn, this is the number of recorded events.
         let first = |piece: usize| {
             let turn = (turns * piece as u64).div_ceil(pieces as u64);
             if turn >= turns { trace.kept_events() as u32 } else { trace.turn_first(turn + 1).0 }
@@ -44,14 +45,15 @@ impl Strip {
         Self { events, losses, now }
     }
 
-    /// The strip as shapes: a hill of events, a flag for each piece with losses, a line for the present.
+    /// Draws the event counts as an area chart, with a flag for each bucket that has losses and a line at the
+    /// current position.
     pub fn draw(&self, width: f64, height: f64) -> Drawing {
         let pieces = self.events.len() as f64;
         let most = f64::from(self.events.iter().copied().max().unwrap_or(0).max(1));
         let x = |piece: f64| width * piece / pieces;
         let mut points = vec![Point::new(0.0, height)];
         for (piece, &events) in self.events.iter().enumerate() {
-            // The square root lets a quiet stretch be seen beside a busy one.
+            // The square root keeps a quiet period visible next to a busy one.
             let high = (f64::from(events) / most).sqrt() * height * 0.8;
             points.push(Point::new(x(piece as f64 + 0.5), height - high));
         }
@@ -84,7 +86,7 @@ impl Strip {
     }
 }
 
-/// The last turn that began at an instant or before it.
+/// Returns the last turn that began at or before `at`.
 fn turn_at(trace: &Trace, at: TrueTime) -> u64 {
     let (mut low, mut high) = (0, trace.kept_turns());
     while low < high {

@@ -1,8 +1,9 @@
-//! A drawing as SVG text that stands alone: colours and fonts are in it, texts stay texts.
+//! Serialises a drawing as a standalone SVG document, with colours and fonts specified inline and text kept
+//! as text.
 //!
-//! Every figure with a name has it as its title, for speech and for the pointer. Colours are presentation
-//! attributes, which slide programs read, a strict page allows, and a page's own style overrides through the
-//! classes. Must not know what is drawn.
+//! Each named figure gets a title, for screen readers and tooltips. Colours are presentation attributes,
+//! because presentation software understands them, a strict content security policy allows them, and a page
+//! can override them through CSS classes. Must not depend on what is drawn.
 
 use std::fmt::Write;
 
@@ -15,14 +16,14 @@ const SANS: &str = "Inter, -apple-system, 'Segoe UI', Roboto, Arial, sans-serif"
 const SERIF: &str = "'Iowan Old Style', Palatino, P052, Georgia, serif";
 const MONO: &str = "ui-monospace, 'SF Mono', 'Cascadia Mono', 'DejaVu Sans Mono', monospace";
 
-/// The drawing as an SVG document.
+/// Serialises `drawing` as an SVG document.
 ///
-/// The same drawing and theme give the same text, on every platform.
+/// The same drawing and theme produce identical output on every platform.
 pub fn write(drawing: &Drawing, theme: Theme) -> String {
     part(drawing, theme, Point::new(0.0, 0.0), (drawing.width, drawing.height))
 }
 
-/// The same, of which only the part of this size at this corner is seen.
+/// Serialises `drawing` as an SVG document, cropped to the given top-left corner and size.
 pub fn part(drawing: &Drawing, theme: Theme, corner: Point, (width, height): (f64, f64)) -> String {
     let mut out = String::new();
     let [x, y, width, height] = [corner.x, corner.y, width, height].map(number);
@@ -117,7 +118,7 @@ fn write_shape(out: &mut String, shape: &Shape, style: &Style, theme: Theme) {
 fn write_glow(out: &mut String, points: &[Point], (at, radius): (Point, f64), style: &Style, theme: Theme) {
     let colour = theme.colour(style.fill.unwrap_or(Tone::Ink));
     let [x, y, r, near, far] = [at.x, at.y, radius, style.opacity, style.opacity / 12.0].map(number);
-    // Several drawings may stand in one page, where equal ids must mean equal gradients.
+    // A page may contain several drawings, so equal IDs must mean equal gradients.
     let id: String = format!("glow-{colour}-{x}-{y}-{r}")
         .chars()
         .filter(|it| it.is_alphanumeric() || *it == '-')
@@ -179,14 +180,15 @@ fn path(points: &[Point]) -> String {
     path
 }
 
-/// Two digits after the point, none where they are zero: enough for a picture, and short.
+/// Formats a number with at most two decimals, omitting trailing zeros.
 fn number(value: f64) -> String {
     let text = format!("{value:.2}");
     let text = text.trim_end_matches('0').trim_end_matches('.');
     if text == "-0" { "0".to_owned() } else { text.to_owned() }
 }
 
-/// Text as XML holds it. What XML can't hold at all, such as control characters of a foreign log, is replaced.
+/// Escapes `text` for XML. Characters that XML cannot represent, such as control characters from an imported
+/// log, are replaced.
 fn escape(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for letter in text.chars() {

@@ -1,7 +1,8 @@
-//! A run for a terminal: lanes as columns, one event a row from top to bottom, and beside it what happened.
+//! Renders a run as text for a terminal, with one column per node, one row per event, and a description
+//! beside each row.
 //!
-//! Rows are in the order of the trace, which is an order of causes: no arrow points up. A message is drawn in
-//! the row of its receive, from the sender's column; a lost one in the row of its send.
+//! Rows follow the trace, which is in causal order, so no arrow points upwards. A message is drawn from the
+//! sender's column in the row of its receive event. A lost message is drawn in the row of its send.
 
 use lightcone_engine::base::{Duration, EventId, MessageId, NodeId, WallReading};
 use lightcone_engine::sim::{EventKind, FateEntry, MessageState, Outcome, Span, SpanKind};
@@ -13,27 +14,27 @@ use crate::source::Source;
 use crate::view::ViewAs;
 use crate::words;
 
-/// Which part of a run is written down, and how.
+/// Options for rendering a run as text.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TextView {
-    /// The columns, in order; all nodes if there are none.
+    /// The nodes to show as columns, in order. Empty means all nodes.
     pub lanes: Vec<NodeId>,
-    /// Whose view it is. A node knows its own clock's readings and nothing of what was lost or is under way.
+    /// The point of view. A node sees its own clock's readings, and no lost or in-flight messages.
     pub view_as: ViewAs,
-    /// So many events are left out at the beginning.
+    /// The number of events to skip at the start.
     pub skip: usize,
-    /// So many events are written at most; `None` for all.
+    /// The maximum number of events to write, or `None` for all.
     pub take: Option<usize>,
 }
 
-/// The widest a column may be, in letters.
+/// Maximum width of one column, in characters.
 const MAX_COLUMN: usize = 9;
-/// All columns together are at most about so wide, in letters.
+/// Approximate maximum width of all columns together, in characters.
 const MAX_COLUMNS: usize = 72;
-/// The place of true times, in letters.
+/// Width of the time column, in characters.
 const TIME: usize = 14;
 
-/// The events of a run, one a row.
+/// Renders the events of a run as text, one per row.
 ///
 /// ```text
 ///           time  A        B
@@ -83,7 +84,7 @@ struct Sheet<'a> {
 }
 
 impl Sheet<'_> {
-    /// The names above the columns, on as many lines as keep them apart.
+    /// Returns the column headers, staggered over several lines if the node names would overlap.
     fn header(&self) -> String {
         let trace = self.source.trace;
         let longest =
@@ -99,7 +100,7 @@ impl Sheet<'_> {
             let mut text = if line + 1 == lines { format!("{clock:>TIME$}  ") } else { " ".repeat(TIME + 2) };
             for (place, &node) in self.lanes.iter().enumerate() {
                 if place % lines == line {
-                    // Names of the other lines leave a gap of their own width.
+                    // Pad over the columns whose names are on other lines.
                     let until = TIME + 2 + place * self.width;
                     let gap = until.saturating_sub(text.chars().count());
                     text += &" ".repeat(gap);
@@ -124,7 +125,7 @@ impl Sheet<'_> {
             self.stroke(&mut cells, own, to.unwrap_or(own + self.width), '╌', '✗');
         }
         if let Some(from) = trace.cause_elsewhere(event) {
-            // Where the send itself is out of sight, there is no mark for the arrow to begin at.
+            // If the send is not shown, the arrow has no marker to start from.
             match self
                 .column(trace.node(from))
                 .filter(|_| self.sight.sees(trace, from))
@@ -156,7 +157,7 @@ impl Sheet<'_> {
         format!("{time:>TIME$}  {row}  {}\n", printable(&what))
     }
 
-    /// The lanes beside an event: a line, or a dot while the node is down.
+    /// Returns the background of an event's row: a vertical line for each lane, or a dot if the node is down.
     fn rest(&self, event: EventId) -> Vec<char> {
         let at = self.source.trace.at(event);
         let mut cells = vec![' '; self.width * self.lanes.len()];
@@ -178,7 +179,8 @@ impl Sheet<'_> {
         if from < to { cells[to - 1] = '▷' } else { cells[to + 1] = '◁' }
     }
 
-    /// A line between two columns, over those between them; an end that is lost stops halfway.
+    /// Draws a horizontal line from cell `from` to cell `to`. If `end` is not a space, the message was lost
+    /// and the line stops halfway with that character.
     fn stroke(&self, cells: &mut [char], from: usize, to: usize, line: char, end: char) {
         let is_lost = end != ' ';
         let whole = from.abs_diff(to);
@@ -195,7 +197,7 @@ impl Sheet<'_> {
         self.lanes.iter().position(|&lane| lane == node)
     }
 
-    /// The messages that are under way at the end.
+    /// Lists the messages that are still in flight at the end of the run.
     fn under_way(&self) -> String {
         let mut out = String::new();
         for packet in self.source.in_flight {
@@ -215,13 +217,14 @@ impl Sheet<'_> {
     }
 }
 
-/// What a clock shows, with three digits behind the point.
+/// Formats a wall-clock reading, which may be negative, with up to three decimals.
 fn reading(wall: WallReading) -> String {
     let sign = if wall.0 < 0 { "−" } else { "" };
     format!("{sign}{}", Duration(wall.0.unsigned_abs()))
 }
 
-/// The mark of an event of a kind; the forms are those of the picture.
+/// Returns the character that marks an event of the given kind. The shapes correspond to the variants of
+/// `Mark`.
 const fn mark(kind: EventKind) -> char {
     match kind {
         EventKind::Local => '◆',

@@ -1,47 +1,49 @@
-//! What a colour means, and which colour that is in light, in dark and in the page.
+//! Semantic colour roles (tones), and their colours in the light theme, the dark theme and the page's CSS.
 //!
-//! Pictures speak of tones alone. Colour never carries a meaning by itself: marks, dashes and words say the
-//! same. Must not know what is drawn.
+//! Drawings refer only to tones. Colour is never the only carrier of meaning: markers, dashes or text convey
+//! the same information. Must not depend on what is drawn.
 
 mod colour;
 
 pub use self::colour::Colour;
 use lightcone_engine::sim::FaultSetting;
 
-/// A meaning that has a colour.
+/// A semantic colour role, which a theme resolves to a colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Tone {
-    /// What is read first.
+    /// The colour of primary text and marks.
     Ink,
-    /// What is read second: axes, remarks.
+    /// The colour of secondary content, such as axes and notes.
     Dim,
-    /// The ground behind everything, which fills rings and stands around text.
+    /// The background colour, also used inside rings and for text halos.
     Panel,
-    /// The quietest lines: grids, orbits.
+    /// The colour of the faintest lines, such as grids and orbits.
     Line,
-    /// A node's line through time.
+    /// The colour of a node's timeline.
     Lane,
-    /// What could have caused the selected event.
+    /// The colour of the selected event's causal past.
     Past,
-    /// What the selected event can have caused.
+    /// The colour of the selected event's causal future.
     Future,
-    /// An event that is neither, or while nothing is selected any event.
+    /// The colour of events concurrent with the selected one, and of all events when nothing is selected.
     Concurrent,
-    /// A message or a link, while it has no other meaning.
+    /// The default colour of messages and links.
     Message,
-    /// What was lost, and what is out of order: pauses, outages, cuts.
+    /// The colour of lost messages and of failures such as pauses, outages and cut links.
     Lost,
-    /// What is selected.
+    /// The colour of the selected element.
     Selected,
-    /// What has the focus.
+    /// The accent colour, used for the focused element.
     Accent,
-    /// What one of the eight fallacies lets in, by its place among them, where their switches stand beside the picture.
+    /// The colour for the effects of one of the eight fallacies, by index. Used when their switches are shown
+    /// beside the picture.
     Fallacy(u8),
-    /// A colour of the stage.
+    /// A specific colour from the stage's palette.
     Stage(Colour),
 }
 
-/// The colours of the fallacies: light, dark, in the page, and the custom property that holds it there.
+/// For each fallacy: its light colour, its dark colour, its CSS value, and the name of its CSS custom
+/// property.
 const FALLACIES: [[&str; 4]; 8] = [
     ["#c2410c", "#ff7a45", "var(--fallacy-0)", "--fallacy-0"],
     ["#0b6bcb", "#6cb2ff", "var(--fallacy-1)", "--fallacy-1"],
@@ -54,7 +56,7 @@ const FALLACIES: [[&str; 4]; 8] = [
 ];
 
 impl Tone {
-    /// All tones but those of [`Self::Stage`].
+    /// All tones except the [`Self::Stage`] colours.
     pub const ALL: [Self; 20] = [
         Self::Ink,
         Self::Dim,
@@ -78,13 +80,15 @@ impl Tone {
         Self::Fallacy(7),
     ];
 
-    /// The tone of what a fault lets in, among the faults of a run: the fallacies come first there.
+    /// Returns the colour for the effects of the fault `id`. The first eight entries of `faults` are the
+    /// fallacies, which have their own colours; other faults use `Lost`.
     pub fn of_fault(faults: &[FaultSetting], id: &str) -> Self {
         let place = faults.iter().take(FALLACIES.len()).position(|fault| fault.entry.id == id);
         place.map_or(Self::Lost, |place| Self::Fallacy(place as u8))
     }
 
-    /// The custom property of the page's style that holds this tone's colour; empty where it is the same in both themes.
+    /// Returns the name of the CSS custom property for this tone, or an empty string if its colour is the
+    /// same in both themes.
     pub const fn token(self) -> &'static str {
         match self {
             Self::Ink | Self::Selected => "--ink",
@@ -103,7 +107,7 @@ impl Tone {
         }
     }
 
-    /// The class of an element in this tone, for the page's style; empty where the style has no such class.
+    /// Returns the CSS class for elements in this tone, or an empty string if there is none.
     pub const fn class(self) -> &'static str {
         match self {
             Self::Past => "past",
@@ -123,20 +127,20 @@ impl Tone {
     }
 }
 
-/// Which colours the tones have.
+/// A colour scheme, which maps each tone to a colour.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Theme {
-    /// Dark ink on white, for paper and bright rooms.
+    /// Dark on white, for paper and bright rooms.
     #[default]
     Light,
-    /// Bright ink on a dark ground.
+    /// Light on a dark background.
     Dark,
-    /// The page's own style decides: a drawing that stands inside the page.
+    /// Colours come from the page's CSS custom properties. For drawings embedded in the page.
     Page,
 }
 
 impl Theme {
-    /// The colour of a tone, as SVG and CSS write it.
+    /// Returns the colour of `tone` in CSS syntax.
     pub const fn colour(self, tone: Tone) -> &'static str {
         match self {
             Self::Light => match tone {
@@ -192,7 +196,8 @@ impl Theme {
 mod tests {
     use super::*;
 
-    /// WCAG 2.2, "relative luminance" and "contrast ratio".
+    /// Returns the contrast ratio of two hex colours, as defined by WCAG 2.2 ("relative luminance" and
+    /// "contrast ratio").
     fn contrast(a: &str, b: &str) -> f64 {
         let channel = |colour: &str, at: usize| {
             let value = f64::from(u8::from_str_radix(&colour[at..at + 2], 16).expect("two digits")) / 255.0;

@@ -1,7 +1,8 @@
-//! A short run of satellites on a fixed time axis, on which a learner adds messages: the picture of the Lab's first scene.
+//! The diagram of the Lab's first scene: a short run of satellites on a fixed time axis, to which the learner
+//! adds messages.
 //!
-//! Lanes, arrows and cones are those of `lanes`. The whole run is laid out even while only its start is shown, so that nothing
-//! moves from step to step. All times are in seconds.
+//! It uses the lanes, arrows and cones of the `lanes` module. The whole run is laid out even when only its
+//! start is shown, so nothing moves between steps. All times are in seconds.
 
 mod draw;
 mod labels;
@@ -15,114 +16,115 @@ pub use self::morph::Parts;
 pub use self::signs::Sign;
 use crate::theme::Tone;
 
-/// What the picture shows.
+/// The contents of the diagram for the Lab's first scene, in which a satellite must be warned of debris.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Timetable {
-    /// Its accessible name.
+    /// The diagram's accessible name.
     pub title: String,
     /// The lanes' names.
     pub lanes: Vec<String>,
-    /// The end of the axis.
+    /// The time at which the axis ends, in seconds.
     pub end: f64,
-    /// The instant shown.
+    /// The current time, in seconds.
     pub now: f64,
-    /// In the trace's order.
+    /// All events of the run, in trace order.
     pub events: Vec<Dot>,
-    /// How many of them have happened.
+    /// The number of entries of `events` that have happened so far.
     pub shown: usize,
-    /// The messages.
+    /// The message arrows.
     pub arrows: Vec<Arrow>,
-    /// The message that is being dragged.
+    /// The new message that the user is dragging out, if any.
     pub draft: Option<Arrow>,
-    /// Walls below a lane.
+    /// The partitions and firewalls, each drawn below a lane.
     pub walls: Vec<Stretch>,
-    /// States on a lane.
+    /// The node states, each drawn as a band on a lane.
     pub bands: Vec<Stretch>,
-    /// Each cone's tone and events, its apex first.
+    /// The causal cones to shade. Each has a colour and the indices of its events, starting with the apex.
     pub cones: Vec<(Tone, Vec<usize>)>,
-    /// Labels of the whole picture, for its upper right corner.
+    /// Labels that apply to the whole diagram, shown in its top-right corner.
     pub remarks: Vec<Label>,
-    /// The event at which the debris arrives. It stays at its true place.
+    /// The index of the event at which the debris arrives. The layout never shifts it from its true time.
     pub impact: usize,
-    /// Whether the satellite dodges.
+    /// Whether the satellite dodges the debris.
     pub is_saved: bool,
-    /// The words for that.
+    /// The text that says whether the satellite was hit.
     pub outcome: String,
-    /// The lane and instant at which a message would start.
+    /// The cursor for adding a message, as a lane index and a send time.
     pub cursor: Option<(usize, f64)>,
 }
 
-/// An event.
+/// The marker of one event.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Dot {
-    /// Identifies it across runs.
+    /// A key that identifies the event across runs.
     pub key: String,
-    /// What it is called in speech.
+    /// The event's accessible name, for screen readers.
     pub name: String,
-    /// The index of its lane.
+    /// The index of the event's lane.
     pub lane: usize,
-    /// Its true time.
+    /// The event's simulator time, in seconds.
     pub at: f64,
-    /// Its fill; hollow without one.
+    /// The marker's fill colour, or `None` for a hollow marker.
     pub tone: Option<Tone>,
-    /// A letter inside it, or nothing.
+    /// The letter shown inside the marker. May be empty.
     pub letter: &'static str,
-    /// The tone of a ring around it.
+    /// The colour of a ring around the marker, if any.
     pub ring: Option<Tone>,
-    /// Its stamp, such as `[1 3 0]`, and the tone of that.
+    /// The event's timestamp, such as `[1 3 0]`, and the colour in which it is shown.
     pub stamp: Option<(String, Tone)>,
-    /// Words beside it.
+    /// The label beside the marker, if any.
     pub label: Option<Label>,
 }
 
-/// An instant on an arrow, and the index of the event there.
+/// One end of an arrow: its time in seconds, and the index of the event there, if any.
 pub type Moment = (f64, Option<usize>);
 
-/// A message to a neighbouring lane.
+/// The arrow of a message to an adjacent lane.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Arrow {
-    /// Identifies it across runs.
+    /// A key that identifies the message across runs.
     pub key: String,
-    /// What it is called in speech.
+    /// The message's accessible name, for screen readers.
     pub name: String,
-    /// The lanes of its sender and receiver.
+    /// The lane indices of the sender and the receiver.
     pub lanes: (usize, usize),
-    /// Its send.
+    /// The time and event at which the message is sent.
     pub sent: Moment,
-    /// Until when it waits beside its sender's lane.
+    /// The time at which the message stops waiting at its sender and departs, in seconds.
     pub leaves: f64,
-    /// From when it waits beside its receiver's lane, or the instant of its cross.
+    /// The time at which the message starts waiting at its receiver, or at which it is lost, in seconds.
     pub comes: f64,
-    /// Its receive, which may be beyond the axis; `None` if it is lost.
+    /// The time and event at which the message is received, or `None` if it is lost. The time may be past the
+    /// end of the axis.
     pub received: Option<Moment>,
-    /// Its colour.
+    /// The arrow's colour.
     pub tone: Tone,
-    /// The width of its line, in pixels.
+    /// The arrow's line width, in pixels.
     pub width: f64,
-    /// Words beside it.
+    /// The labels beside the arrow.
     pub labels: Vec<Label>,
 }
 
-/// A time on or below a lane.
+/// A time interval, drawn as a band on a lane or a wall below it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Stretch {
     /// The index of the lane.
     pub lane: usize,
-    /// Its start and end.
+    /// The start and end times, in seconds.
     pub times: (f64, f64),
-    /// What it is. A wall with [`Sign::Flame`] is of bricks.
+    /// The interval's label. A wall whose label has [`Sign::Flame`] is drawn as a brick firewall.
     pub label: Label,
-    /// Whether it has handles.
+    /// Whether the interval has drag handles.
     pub is_movable: bool,
 }
 
-/// A few words, with a sign before them.
+/// A short text, optionally preceded by a symbol.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Label {
-    /// The sign.
+    /// The symbol before the text, if any.
     pub sign: Option<Sign>,
-    /// The words.
+    /// The label's text.
     pub text: String,
-    /// Their colour.
+    /// The text colour.
     pub tone: Tone,
 }

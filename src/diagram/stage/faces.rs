@@ -1,6 +1,7 @@
-//! How a traitor looks: a light mask for its first face and a dark one for its second, on its card, its lane and its arrows.
+//! Draws a traitor: a Byzantine node that runs two program instances, called faces. A light mask marks the
+//! first and a dark mask the second, on the node's card, lane and arrows.
 //!
-//! Colour stays free for what the faces say.
+//! The masks use no hue, so colour remains available for the contents of messages.
 
 use std::f64::consts::PI;
 
@@ -13,7 +14,7 @@ use crate::theme::{Colour, Tone};
 const LIGHT: Tone = Tone::Stage(Colour::White);
 const DARK: Tone = Tone::Stage(Colour::OnFill);
 
-/// Both, in order.
+/// The two program instances of a Byzantine node, in order.
 pub(crate) const BOTH: [Face; 2] = [Face::First, Face::Second];
 
 pub(crate) fn name(face: Face) -> &'static str {
@@ -23,7 +24,7 @@ pub(crate) fn name(face: Face) -> &'static str {
     }
 }
 
-/// The paint of a face's mask, and that of its features.
+/// Returns the colours of a mask and of its eyes and mouth.
 pub(crate) const fn paints(face: Face) -> (Tone, Tone) {
     match face {
         Face::First => (LIGHT, DARK),
@@ -31,7 +32,7 @@ pub(crate) const fn paints(face: Face) -> (Tone, Tone) {
     }
 }
 
-/// A theatre mask of this height around a point of the screen. The first smiles and the second frowns.
+/// Draws a theatre mask of the given height, centred on `at`. The first face smiles and the second frowns.
 pub(crate) fn mask(face: Face, at: Point, height: f64) -> Figure {
     let ((paint, ink), unit) = (paints(face), height / 20.0);
     let point = |x: f64, y: f64| Point::new(at.x + unit * x, at.y + unit * y);
@@ -53,7 +54,7 @@ pub(crate) fn mask(face: Face, at: Point, height: f64) -> Figure {
     Figure { shapes, ..Figure::new("face", if face == Face::First { "first" } else { "second" }, Tone::Ink) }
 }
 
-/// Both masks side by side in a square, as a traitor's icon.
+/// Draws the icon of a Byzantine node: two masks side by side in a square.
 pub(crate) fn pair(at: Point, side: f64) -> Vec<(Shape, Style)> {
     let own = |(face, way): (Face, f64)| {
         mask(face, Point::new(at.x + 0.27 * way * side, at.y + 0.1 * way * side), 0.6 * side)
@@ -61,7 +62,8 @@ pub(crate) fn pair(at: Point, side: f64) -> Vec<(Shape, Style)> {
     BOTH.into_iter().zip([-1.0, 1.0]).flat_map(|it| own(it).shapes).collect()
 }
 
-/// A stretch of a traitor's lane, as if the axis ran to the right: a rail in the paint of each face.
+/// Draws part of a Byzantine node's lane as a light and a dark stripe. The coordinates assume that time runs
+/// to the right.
 pub(crate) fn rails(from: f64, to: f64, y: f64) -> Figure {
     let rail = |(face, top): (Face, f64)| {
         let shape = Shape::Rect {

@@ -1,21 +1,23 @@
-//! How far a picture must shrink in a small room, so that its cards keep their rows.
+//! Computes how far a diagram must be scaled down for its cards to keep their rows in a small space.
 
 use super::Stage;
 use super::card::{HEAD, MIN_ROW};
 use crate::layout::MIN_OUTSIDE;
 
-/// The least width at which cards have rows, and not just an icon, in pixels.
+/// Minimum diagram width at which cards show rows rather than just an icon, in pixels.
 const MIN_WIDTH: f64 = 560.0;
 
-/// Between two cards, with a pixel to spare for rounding.
+/// Gap between two cards in pixels, including one pixel for rounding.
 const BETWEEN: f64 = 6.0;
 
-/// Below this scale the texts could not be read, and cards lose rows instead.
+/// Minimum scale at which text is readable. Cards drop rows rather than shrink further.
 const MIN_SCALE: f64 = 0.7;
 
 impl Stage {
-    /// The scale, at most 1, at which to show this picture in a room of this width and height. It is laid out for the room
-    /// divided by the scale. The result does not depend on the size that it has now.
+    /// Returns the scale, at most 1, at which to show this diagram in the given width and height.
+    ///
+    /// The caller should lay the diagram out for that size divided by the scale. The result does not depend
+    /// on the diagram's current size.
     #[doc(hidden)]
     pub fn scale_to_fit(&self, (width, height): (f64, f64)) -> f64 {
         let frame = &self.picture.frame;

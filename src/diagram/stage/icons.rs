@@ -1,7 +1,7 @@
-//! The icons of nodes, and the flame.
+//! Node icons, and small symbols such as the flame.
 //!
-//! A painter fills all shapes of one style at once, in the order in which the styles first occur. So no colour may lie both
-//! below and above another one.
+//! A painter fills all shapes of one style in a batch, in the order in which the styles first occur. Within
+//! an icon, one colour must therefore not appear both below and above another.
 
 use std::f64::consts::PI;
 
@@ -10,18 +10,18 @@ use lightcone_engine::sim::Icon;
 use crate::shape::{Figure, Point, Shape, Style};
 use crate::theme::{Colour, Tone};
 
-/// The side of the square that holds an icon at scale 1, in pixels.
+/// Side length of an icon's bounding square at scale 1, in pixels.
 pub(crate) const SIZE: f64 = 52.0;
 
 pub(super) type Outline = Vec<(f64, f64)>;
 
-/// An icon around a point of the screen.
+/// Draws an icon centred on the screen position `at`.
 pub(crate) fn figure(icon: Icon, at: Point, scale: f64) -> Figure {
     let (parts, tilt) = if icon == Icon::Satellite { (satellite(), -0.38) } else { (parts(icon), 0.0) };
     painted(parts, at, scale, tilt)
 }
 
-/// An icon of these parts, each with an outline.
+/// Draws an icon from coloured polygons, outlining each. `tilt` is a rotation in radians.
 pub(crate) fn painted(parts: Vec<(Colour, Outline)>, at: Point, scale: f64, tilt: f64) -> Figure {
     let edge =
         |paint| Style::fill(Tone::Stage(paint)).edged(Tone::Stage(Colour::OnFill), (1.4 * scale).max(0.8));
@@ -29,7 +29,7 @@ pub(crate) fn painted(parts: Vec<(Colour, Outline)>, at: Point, scale: f64, tilt
     Figure { shapes: shapes.collect(), ..Figure::new("icon", "", Tone::Ink) }
 }
 
-/// Eyes and mouth for a person's icon at this point and scale: sad below a mood of zero, glad above.
+/// Draws the eyes and mouth for a person's icon. A negative `mood` is sad and a positive one is happy.
 pub(crate) fn face(at: Point, scale: f64, mood: i8) -> Vec<(Shape, Style)> {
     let (ink, mood) = (Tone::Stage(Colour::OnFill), f64::from(mood.signum()));
     let mouth = arc((0.0, -2.6 - 1.7 * mood), (4.4, 3.2 * mood), 0.12, 0.88);
@@ -47,7 +47,7 @@ pub(crate) fn face(at: Point, scale: f64, mood: i8) -> Vec<(Shape, Style)> {
     shapes
 }
 
-/// A flame around a point of the screen; it is 23 pixels high at scale 1.
+/// Draws a flame centred on `at`. It is 23 pixels high at scale 1.
 pub(crate) fn flame(at: Point, scale: f64) -> [(Shape, Style); 2] {
     let outer = [
         vec![(-4.0, -4.0), (-2.2, -2.6), (-0.8, -6.0), (0.0, -11.0), (3.0, -6.0), (6.5, -1.5)],
@@ -58,7 +58,7 @@ pub(crate) fn flame(at: Point, scale: f64) -> [(Shape, Style); 2] {
         .map(|(outline, paint)| (placed(&outline.concat(), at, scale, 0.0), Style::fill(Tone::Stage(paint))))
 }
 
-/// A leader's crown around a point of the screen; it is 20 pixels wide at scale 1.
+/// Draws a leader's crown centred on `at`. It is 20 pixels wide at scale 1.
 pub(crate) fn crown(at: Point, scale: f64) -> (Shape, Style) {
     let outline =
         [(-8.0, 6.0), (-10.0, -5.0), (-4.0, 0.0), (0.0, -7.0), (4.0, 0.0), (10.0, -5.0), (8.0, 6.0)];
@@ -76,7 +76,8 @@ fn placed(outline: &[(f64, f64)], at: Point, scale: f64, tilt: f64) -> Shape {
     Shape::Path { points: outline.iter().map(place).collect(), closed: true }
 }
 
-/// A part of an ellipse, between two angles in half turns; they run clockwise from the right.
+/// Returns points along an elliptical arc. The angles `from` and `to` are in multiples of π, clockwise from
+/// the positive x axis.
 pub(crate) fn arc((x, y): (f64, f64), (rx, ry): (f64, f64), from: f64, to: f64) -> Outline {
     let steps = ((to - from).abs() * 10.0).ceil() as u32;
     let point = |nth: u32| {

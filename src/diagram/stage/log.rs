@@ -1,4 +1,5 @@
-//! The `log` widget. An entry's place depends only on its index and on the longest log, so that cards can be compared.
+//! The `log` widget, which shows a replicated log. An entry's position depends only on its index and on the
+//! longest log, so entries line up across cards.
 
 use lightcone_engine::sim::{EntryState, LogEntry};
 
@@ -6,24 +7,24 @@ use super::chip::{centred, filled, hollow, written};
 use crate::shape::{Anchor, Font, Point, Shape, Style};
 use crate::theme::{Colour, Tone};
 
-/// The height of a line of entries at most and at least, in pixels.
+/// Maximum height of a row of log entries, in pixels. `MIN_LINE` is the minimum.
 const LINE: f64 = 22.0;
 const MIN_LINE: f64 = 16.0;
-/// The width of an entry that shows its term alone, at most.
+/// Maximum width of a log entry that shows only its term, in pixels.
 const TERM: f64 = 20.0;
 
-/// What the logs of all cards need.
+/// The dimensions needed to draw the replicated logs on all cards with one layout.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Extent {
-    /// How many entries the longest has.
+    /// The number of entries in the longest log.
     entries: usize,
-    /// The width of the widest term, and of the widest command.
+    /// The width of the widest term number, in pixels. `command` is the width of the widest command.
     term: f64,
     command: f64,
 }
 
 impl Extent {
-    /// Makes room for another log.
+    /// Returns these dimensions enlarged to fit `log`.
     pub(crate) fn with(mut self, log: &[LogEntry]) -> Self {
         self.entries = self.entries.max(LogEntry::placed(log).last().map_or(0, |(place, _)| place + 1));
         for entry in log {
@@ -34,8 +35,10 @@ impl Extent {
     }
 }
 
-/// Draws a log into a box, from its upper left corner and line by line. Where the commands have no room the terms stand alone,
-/// and where those have none the first entries are counted.
+/// Draws a replicated log row by row in the box whose top-left corner is `corner`.
+///
+/// If the commands do not fit, only the terms are shown. If those do not fit either, the earliest entries are
+/// replaced by a count.
 pub(crate) fn draw(
     log: &[LogEntry],
     all: Extent,
@@ -103,7 +106,7 @@ pub(crate) fn draw(
     shapes
 }
 
-/// The term of an overwritten entry, struck out on the corner of the entry that has taken its index.
+/// Draws the term of an overwritten entry, struck through, on the corner of the entry that replaced it.
 fn struck(term: u32, at: Point) -> [(Shape, Style); 3] {
     let text = term.to_string();
     let half = Font::Cells.width(&text) / 2.0 + 3.0;

@@ -1,36 +1,41 @@
-//! What a picture is about. The caller chooses it; the layout labels it and dims the rest.
+//! The spotlight: the messages and events on which a diagram focuses. The caller selects them, and the layout
+//! labels them and dims the rest.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use lightcone_engine::base::{EventId, MessageId, NodeId};
 
-/// The messages and events that stand out.
+/// The messages and events to highlight in a diagram.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Spotlight {
-    /// The events from which the triggers were followed.
+    /// The starting events, whose chains of causes were followed to choose what to highlight.
     pub subjects: Vec<EventId>,
-    /// The lit messages, in the order in which they get labels.
+    /// The highlighted messages, in the order in which they get labels.
     pub messages: Vec<MessageId>,
-    /// The lit events.
+    /// The highlighted events.
     pub events: BTreeSet<EventId>,
-    /// The messages that the text names. Their labels come before all others.
+    /// The messages that the lesson text mentions. Their labels are placed first.
     pub named_messages: Vec<MessageId>,
-    /// The same for events.
+    /// The events that the lesson text mentions. Their labels are placed first.
     pub named_events: Vec<EventId>,
-    /// The events that an open question is about.
+    /// The events that the current lesson question asks about.
     pub asked_events: Vec<EventId>,
-    /// The nodes of which it asks what happens next.
+    /// The nodes whose next event the current lesson question asks the learner to predict.
     pub asked_nodes: Vec<NodeId>,
-    /// Whether question marks have room before the cards. It stays after the answer, so that the axis holds still.
+    /// Whether space for question marks is reserved before the cards. It stays reserved after the answer, so
+    /// that the axis does not shift.
     pub has_question_room: bool,
-    /// Labels that events get in place of their own, such as what a handler changed.
+    /// Replacement labels for events, such as a description of what a handler changed.
     pub tags: BTreeMap<EventId, String>,
-    /// Whether what is not lit is dimmed. It is not where every message counts, as under stamps or a cut.
+    /// Whether elements that are not highlighted are dimmed. It is `false` where every message matters, such
+    /// as when timestamps or a cut are shown.
     pub dims: bool,
-    /// Whether the learner has yet to choose an arrow and drag its head. Labels then keep off the arrows.
+    /// Whether the learner still has to pick an arrow and drag its head. If so, labels must not cover arrows.
     pub awaits_drag: bool,
-    /// Whether labels are never cut, and marks bear no counts.
+    /// Whether to use a lesson's labelling style, in which labels are never truncated and event markers show
+    /// no counts.
     pub is_sparse: bool,
-    /// Whether each lit message and each of the `tags` gets a label of its own, even if only a short or distant one.
+    /// Whether every highlighted message and every entry of `tags` gets its own label, even if it must be
+    /// shortened or placed far away.
     pub labels_all: bool,
 }

@@ -1,8 +1,10 @@
-//! Stretched time: one scale for all lanes that gives flights and close marks room, and keeps order and simultaneity.
+//! Stretched time: a non-linear scale that gives more space to fast messages and closely spaced events. All
+//! lanes share it, so order and simultaneity are preserved.
 //!
-//! A flight asks for the square root of the lanes that it crosses, and two neighbours on a lane for a third of a lane. Each
-//! interval between two instants gets the largest share asked of it. That fills three quarters of the length, and a quarter
-//! stays true time.
+//! A message requests space equal to the square root of the number of lanes that it crosses, and two
+//! consecutive events on a lane request about a third of a unit. Each interval between two instants gets the
+//! largest share requested for it. These shares fill three quarters of the axis, and the remaining quarter is
+//! proportional to true time.
 
 use lightcone_engine::base::{EventId, MessageId, NodeId, Sort};
 use lightcone_engine::sim::{MessageState, Trace};
@@ -13,25 +15,28 @@ use crate::look::{is_left_out, is_of_conversation};
 use crate::source::flight_time;
 use crate::view::{View, Window};
 
-/// What two neighbours on a lane ask for.
+/// Space requested between consecutive events on a lane, where a message between adjacent lanes requests 1.
 const NEIGHBOURS: f64 = 0.35;
-/// The share of the length that stays true time.
+/// Fraction of the axis length that stays proportional to true time.
 const TRUE: f64 = 0.25;
-/// A flight shorter than this is latency held at zero, and stays upright; in nanoseconds.
+/// Minimum interval that is stretched, in nanoseconds. Faster messages count as having zero latency, so their
+/// arrows stay vertical.
 const MIN_FLIGHT: f64 = 20_000.0;
 
-/// An interval of true time, and the room that it asks for.
+/// A request for space on the axis: start time, end time and relative amount of space.
 type Ask = (f64, f64, f64);
 
-/// The stretched scale of a window of some runs, for the lanes of a view. `None` where too much happens in it, or nothing.
+/// Computes a non-linear time scale that spreads out the events of `traces` within `window`, for the lanes of
+/// `view`. Returns `None` if there are too many events or none.
 ///
-/// Each trace should reach to the end of the window, so that the scale stays the same while the run plays.
+/// Each trace should extend to the end of the window, so that the scale does not change during playback.
 pub fn stretched(traces: &[&Trace], view: &View, window: Window) -> Option<Folds> {
     scale(traces.iter().flat_map(|trace| asks(trace, view)).collect(), window)
 }
 
 impl Spotlight {
-    /// A scale that spaces the lit events evenly, for a run in which too much happens for [`stretched`].
+    /// Computes a time scale that spaces the highlighted events evenly, for a run with too many events for
+    /// [`stretched`].
     pub fn stretched(&self, trace: &Trace, window: Window) -> Option<Folds> {
         let instants: Vec<f64> = self.events.iter().map(|&event| trace.at(event).0 as f64).collect();
         scale(instants.windows(2).map(|pair| (pair[0], pair[1], NEIGHBOURS)).collect(), window)

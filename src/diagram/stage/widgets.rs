@@ -1,4 +1,4 @@
-//! The nine widgets of a card's rows, as shapes and in words.
+//! Renders the nine kinds of widget in a card's rows, as shapes and as text.
 
 use std::f64::consts::TAU;
 
@@ -16,13 +16,13 @@ use crate::words;
 const VIOLET: Tone = Tone::Stage(Colour::Violet);
 const ON_FILL: Tone = Tone::Stage(Colour::OnFill);
 const EMPTY: Style = Style::line(Tone::Lane, 1.0).dashed(&[2.0, 3.0]);
-/// The height of a cell, and the width of an empty one, in pixels.
+/// Height of a cell, in pixels. `SLOT` is the width of an empty cell.
 const CELL: f64 = 20.0;
 const SLOT: f64 = 22.0;
-/// What stands for no value.
+/// The placeholder shown for a missing value.
 const NONE: &str = "–";
 
-/// A widget's shapes, from x = 0 to the right and around y = 0.
+/// A widget's shapes, which start at x = 0 and are vertically centred on y = 0.
 #[derive(Default)]
 pub(crate) struct Drawn {
     shapes: Vec<(Shape, Style)>,
@@ -30,13 +30,13 @@ pub(crate) struct Drawn {
 }
 
 impl Drawn {
-    /// The shapes with their left end at a point.
+    /// Returns the shapes, translated so that the widget's left end is at `left`.
     pub(crate) fn at(mut self, left: Point) -> Vec<(Shape, Style)> {
         self.shapes.iter_mut().for_each(|(shape, _)| move_by(shape, left.x, left.y));
         self.shapes
     }
 
-    /// Takes the next so many pixels, and gives their middle.
+    /// Extends the widget by `width` pixels and returns the centre of the new space.
     fn next(&mut self, width: f64) -> Point {
         self.width += width;
         Point::new(self.width - width / 2.0, 0.0)
@@ -54,7 +54,7 @@ impl Drawn {
     }
 }
 
-/// Draws a widget no wider than `room`. What does not fit is counted, as in `+9`.
+/// Draws a widget at most `room` pixels wide. Items that do not fit are replaced by a count such as `+9`.
 pub(crate) fn draw(widget: &Widget, room: f64) -> Drawn {
     let mut drawn = Drawn::default();
     match widget {
@@ -113,7 +113,7 @@ fn clock(drawn: &mut Drawn, reading: WallReading, room: f64) {
     let text = seconds(reading);
     if Font::Bold.width(&text) + SLOT + 3.0 <= room {
         let at = drawn.next(SLOT);
-        // The hand goes round in ten seconds.
+        // The hand completes one revolution in ten seconds.
         let (sin, cos) = libm::sincos(TAU * reading.0.rem_euclid(10_000_000_000) as f64 / 1e10);
         let hands = vec![Point::new(at.x + 7.5 * sin, -7.5 * cos), at, Point::new(at.x + 3.5, -2.5)];
         drawn.shapes.push((Shape::Circle { at, radius: 9.5 }, hollow(VIOLET)));
@@ -123,7 +123,7 @@ fn clock(drawn: &mut Drawn, reading: WallReading, room: f64) {
     drawn.text(&Font::Bold.cut(&text, room), Font::Bold, Tone::Ink);
 }
 
-/// A reading to the millisecond: `1.250 s`.
+/// Formats a clock reading in seconds with three decimals, such as `1.250 s`.
 fn seconds(reading: WallReading) -> String {
     let (sign, millis) = (if reading.0 < 0 { "−" } else { "" }, reading.0.unsigned_abs() / 1_000_000);
     format!("{sign}{}.{:03} s", millis / 1_000, millis % 1_000)
@@ -148,12 +148,13 @@ fn vector(drawn: &mut Drawn, counts: &[u64], own: Option<usize>, room: f64) {
     }
 }
 
-/// The tone of an item's box.
+/// Returns the colour of an item's box.
 pub(crate) fn tone(item: &Item) -> Tone {
     if item.is_wrong { Tone::Lost } else { item.colour.map_or(Tone::Concurrent, Tone::conversation) }
 }
 
-/// Slots from the left. If narrow ones do not all fit, the empty ones at the end give way, and then the last ones are counted.
+/// Draws `slots` as cells from left to right. If they do not fit even at minimum width, trailing empty slots
+/// are dropped first, and then the last items are replaced by a count.
 fn cells(drawn: &mut Drawn, slots: &[Option<&Item>], room: f64) {
     let text =
         |slot: &Option<&Item>| slot.map_or(String::new(), |item| Font::Bold.cut(&item.text, room - 8.0));
@@ -182,7 +183,7 @@ fn cells(drawn: &mut Drawn, slots: &[Option<&Item>], room: f64) {
 }
 
 fn timer(drawn: &mut Drawn, left: Duration, length: Duration, room: f64) {
-    // The text has a fixed width, so that the bar stands still while it drains.
+    // The text has a fixed width, so that the bar does not move as it empties.
     const TEXT: f64 = 48.0;
     let width = (room - TEXT).min(58.0);
     if width >= 14.0 {
@@ -198,7 +199,8 @@ fn timer(drawn: &mut Drawn, left: Duration, length: Duration, room: f64) {
     drawn.shapes.push(written(&time_left(left, length), Font::Bold, Tone::Ink, end, Anchor::End));
 }
 
-/// In tenths of a second where the timer is that long, rounded up: a running timer never reads 0.
+/// Formats a timer's remaining time, in a unit that suits its total length. The value is rounded up, so a
+/// running timer never shows 0.
 fn time_left(left: Duration, length: Duration) -> String {
     let tenths = left.0.div_ceil(100_000_000);
     match length.0 {
@@ -235,7 +237,7 @@ fn tally(drawn: &mut Drawn, votes: &[String], (total, quorum): (usize, usize), r
     drawn.shapes.push((Shape::Line(Point::new(x, -10.0), Point::new(x, 10.0)), Style::line(Tone::Ink, 1.5)));
 }
 
-/// What a widget shows, in words.
+/// Describes a widget's contents as text.
 pub(crate) fn says(widget: &Widget) -> String {
     let item =
         |item: &Item| if item.is_wrong { say!("card.wrong", item = item.text) } else { item.text.clone() };

@@ -1,16 +1,16 @@
-//! The stage's own colours: conversations, fills, the backdrop and the icons' paints.
+//! The stage's palette: colours for conversations, fills, the backdrop and icons.
 
 use super::{Theme, Tone};
 
-/// A colour of the stage.
+/// A colour in the palette of the stage, the main picture area.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Colour {
-    /// The lines of the first conversation, value or term.
+    /// The line colour of the first conversation, value or election term.
     Violet,
-    /// Those of the second.
+    /// The line colour of the second conversation, value or election term.
     Green,
-    /// Those of the third.
+    /// The line colour of the third conversation, value or election term.
     Yellow,
     /// The fill that goes with [`Self::Violet`].
     VioletFill,
@@ -24,13 +24,13 @@ pub enum Colour {
     FutureFill,
     /// The fill that goes with [`Tone::Lost`].
     FailureFill,
-    /// The fill that goes with all other tones.
+    /// The fill for tones that have no fill of their own.
     NeutralFill,
-    /// Text on a fill, and the outlines of icons.
+    /// The colour of text on a light fill, and of icon outlines.
     OnFill,
-    /// Text on a line's colour.
+    /// The colour of text whose background is one of the line colours.
     OnLine,
-    /// The lower end of the sky.
+    /// The colour of the sky near the horizon.
     Horizon,
     /// The Earth's sea.
     Sea,
@@ -38,47 +38,47 @@ pub enum Colour {
     Land,
     /// The Earth's atmosphere.
     Air,
-    /// A star; in the light theme it is the colour of the sky.
+    /// The colour of stars. In the light theme it matches the sky, which hides them.
     Star,
-    /// Paint of icons.
+    /// The gold used in icons.
     Gold,
-    /// Paint of icons.
+    /// The blue used in icons.
     Blue,
-    /// Paint of icons.
+    /// The off-white used in icons.
     White,
-    /// Paint of icons.
+    /// The skin colour used in icons of people.
     Skin,
-    /// Paint of icons.
+    /// The brown used in icons.
     Brown,
-    /// Paint of icons.
+    /// The pink used in icons.
     Pink,
-    /// Paint of icons.
+    /// The orange used in icons.
     Orange,
-    /// Paint of icons.
+    /// The slate grey used in icons.
     Slate,
-    /// The lines of the fourth conversation, value or term.
+    /// The line colour of the fourth conversation, value or election term.
     Azure,
     /// The fill that goes with [`Self::Azure`].
     AzureFill,
-    /// The lines of the fifth conversation, value or term.
+    /// The line colour of the fifth conversation, value or election term.
     Magenta,
     /// The fill that goes with [`Self::Magenta`].
     MagentaFill,
-    /// The lines of the sixth conversation, value or term.
+    /// The line colour of the sixth conversation, value or election term.
     Lime,
     /// The fill that goes with [`Self::Lime`].
     LimeFill,
-    /// The lines of the seventh conversation, value or term.
+    /// The line colour of the seventh conversation, value or election term.
     Amber,
     /// The fill that goes with [`Self::Amber`].
     AmberFill,
-    /// The ground of a clock's ruler.
+    /// The background of the ruler that represents a clock.
     Tape,
 }
 
 impl Colour {
-    /// Its value in light, in dark and in the page, and the custom property that holds it there. A colour that is the same
-    /// in both themes has no property.
+    /// Returns the light colour, the dark colour, the CSS value and the name of the CSS custom property. The
+    /// name is empty if both themes use the same colour.
     const fn values(self) -> [&'static str; 4] {
         const fn fixed(colour: &'static str) -> [&'static str; 4] {
             [colour, colour, colour, ""]
@@ -130,13 +130,15 @@ impl Colour {
 }
 
 impl Tone {
-    /// The tone of a conversation, value or term of this number. Seven colours take turns.
+    /// Returns the colour for the conversation, value or election term with the given number, cycling through
+    /// seven colours.
     pub const fn conversation(number: u32) -> Self {
         use Colour::{Amber, Azure, Green, Lime, Magenta, Violet, Yellow};
         Self::Stage([Amber, Violet, Green, Yellow, Azure, Magenta, Lime][number as usize % 7])
     }
 
-    /// The light fill that goes with this tone's lines. Text on it is [`Colour::OnFill`].
+    /// Returns the light fill colour that goes with this tone. Text on the fill should use
+    /// [`Colour::OnFill`].
     #[must_use]
     pub const fn filling(self) -> Self {
         Self::Stage(match self {

@@ -1,4 +1,4 @@
-//! The shapes of a timetable, up to the instant shown.
+//! Draws the debris scene's diagram up to the current time.
 
 use lightcone_engine::sim::Icon;
 use lightcone_words::say;
@@ -14,11 +14,11 @@ use crate::stage::chip::{self, centred, written};
 use crate::stage::icons;
 use crate::theme::{Colour, Tone};
 
-/// The height of the time axis's numbers, in pixels.
+/// Height of the row of labels on the time axis, in pixels.
 pub(super) const RULER: f64 = 18.0;
 
 impl Layout {
-    /// The picture.
+    /// Draws the diagram as keyed figures that can be animated.
     pub fn draw(&self) -> Parts {
         let timetable = &self.timetable;
         let mut parts =
@@ -50,7 +50,7 @@ impl Layout {
         labels::draw(self, &mut parts);
         self.draw_stamps(&mut parts);
         let mut events = Vec::from_iter(0..timetable.shown);
-        // A lettered dot is larger, and would hide its neighbours.
+        // Draw dots with letters first, because they are larger and would hide their neighbours.
         let lettered = Vec::from_iter(events.extract_if(.., |it| !timetable.events[*it].letter.is_empty()));
         for event in lettered.into_iter().chain(events) {
             parts.add(&timetable.events[event].key, self.event(event));
@@ -67,7 +67,8 @@ impl Layout {
         event.is_none_or(|event| event < self.timetable.shown)
     }
 
-    /// Its outline has three corners for each lane, reached or not, so that it can be animated.
+    /// Draws a causal cone. Its outline has three vertices for every lane, even those it does not reach, so
+    /// that it can be interpolated in animations.
     fn cone(&self, tone: Tone, events: &[usize]) -> Option<Figure> {
         let (apex, timetable) = (*events.first().filter(|it| self.is_shown(Some(**it)))?, &self.timetable);
         let ends = (self.ends.0, (self.x(timetable.now) + 20.0).min(self.ends.1));
@@ -133,7 +134,7 @@ impl Layout {
         figure
     }
 
-    /// A firewall of bricks, or a hatched partition.
+    /// Draws a firewall as bricks, or a partition as a hatched bar.
     fn barrier(&self, wall: &Stretch) -> Figure {
         let (rect, is_firewall) = (self.wall(wall), wall.label.sign == Some(Sign::Flame));
         let (kind, style) = if is_firewall {
@@ -164,7 +165,8 @@ impl Layout {
         figure.named(wall.label.text.clone(), None)
     }
 
-    /// An arrow that has not arrived is dashed, and has a dot where the message is.
+    /// Draws a message's arrow. Until the message arrives, the arrow is dashed and a marker shows its
+    /// position.
     fn arrow(&self, arrow: &Arrow, parts: &mut Parts) {
         let (mut course, now, is_draft) = (self.course(arrow), self.timetable.now, arrow.sent.1.is_none());
         let (end, mut line) = (course[5], Style::line(arrow.tone, arrow.width));
@@ -217,7 +219,8 @@ impl Layout {
         figure.named(dot.name.clone(), None)
     }
 
-    /// The boxes of the satellite below the impact, and of the words beside it.
+    /// Returns the box of the satellite drawn below the impact event, the box of the outcome text, and that
+    /// text's font.
     pub(super) fn outcome_boxes(&self) -> (Rect, Rect, Font) {
         let (side, below, font) =
             if self.is_compact { (40.0, 29.0, Font::Badge) } else { (68.0, 47.0, Font::Alarm) };
@@ -227,7 +230,7 @@ impl Layout {
         (Rect::around(at, (1.2 * side, side)), Rect::around(beside, words), font)
     }
 
-    /// The debris on its way, and the satellite that it hits or misses.
+    /// Draws the debris and the satellite that it hits or misses.
     fn outcome(&self, parts: &mut Parts) {
         let timetable = &self.timetable;
         let (place, words, font) = self.outcome_boxes();
@@ -267,7 +270,8 @@ impl Layout {
     }
 }
 
-/// Where a message is on its course at the instant of this x. One that takes no time is halfway.
+/// Returns a message's position on the path `course` at the time corresponding to `x`. A nearly instantaneous
+/// message is shown halfway.
 fn under_way(course: [Point; 6], x: f64) -> Point {
     if course[5].x - course[0].x < 20.0 {
         return course[0].toward(course[5], 0.5);

@@ -1,4 +1,4 @@
-//! Places a timetable's labels beside what they belong to, clear of arrows where there is room.
+//! Places the labels of the debris scene's diagram beside their subjects, avoiding arrows where possible.
 
 use super::draw::RULER;
 use super::{Arrow, Label, Layout, Parts};
@@ -8,20 +8,21 @@ use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::{centred, written};
 use crate::theme::Tone;
 
-/// The height of a label's words, in pixels.
+/// Height of a label's text box, in pixels.
 const HEIGHT: f64 = 18.0;
-/// What the leader of a fault's label may cost.
+/// Maximum placement cost of a fault label that needs a leader line.
 const MAX_LEADER: f64 = 130.0;
 
 struct Placer<'a> {
     layout: &'a Layout,
     field: Field,
-    /// The stamps, and the labels so far.
+    /// The boxes of the timestamps and of the labels placed so far.
     boxes: Vec<Rect>,
     parts: &'a mut Parts,
 }
 
-/// What tells of a fault comes first. A plain label is left out where it would touch an arrow.
+/// Places and draws all labels. Fault labels take priority over plain ones, which are omitted if they would
+/// touch an arrow.
 pub(super) fn draw(layout: &Layout, parts: &mut Parts) {
     let timetable = &layout.timetable;
     let boxes = layout.stamps.iter().flatten().copied().collect();
@@ -51,12 +52,12 @@ fn is_plain(label: &Label) -> bool {
     label.sign.is_none() && label.tone != Tone::Lost
 }
 
-/// What stamps and labels must not cover.
+/// Returns a map of everything that timestamps and labels must not cover.
 pub(super) fn obstacles(layout: &Layout) -> Field {
     let (timetable, (width, height)) = (&layout.timetable, layout.size);
     let (satellite, words, _) = layout.outcome_boxes();
     let names = Rect::new(0.0, layout.lanes.first - 14.0, layout.ends.0 - 3.0, 3.0 * layout.lanes.gap + 40.0);
-    // One size for all dots, or a selection would move the labels.
+    // Use one size for all dots, or selecting one would move the labels.
     let dot = if layout.is_compact { 14.0 } else { 20.0 };
     let mut boxes = vec![satellite, words, names];
     boxes.extend(layout.stamps.iter().flatten());
@@ -83,7 +84,8 @@ pub(super) fn obstacles(layout: &Layout) -> Field {
     field
 }
 
-/// Points of an arrow for its label: its cross, or else from the middle of its longest straight piece outwards.
+/// Returns anchor points for an arrow's label: the cross if the message is lost, or else points on its
+/// longest straight segment, from the middle outwards.
 fn anchors(layout: &Layout, arrow: &Arrow) -> Vec<Point> {
     let [tail, leaves, middle, comes, waits, end] = layout.course(arrow);
     let is_straight = leaves.distance(middle) + middle.distance(comes) < leaves.distance(comes) + 0.5;
@@ -119,10 +121,10 @@ impl Placer<'_> {
         }
     }
 
-    /// The first box near an anchor that covers nothing, with that anchor.
+    /// Returns the first unobstructed box of the given size near one of `anchors`, together with that anchor.
     fn clear(&self, anchors: &[Point], size: (f64, f64), distances: &[f64]) -> Option<(Rect, Point)> {
         let is_clear = |rect: &Rect| {
-            // Beyond a lane it would seem to belong to another arrow.
+            // On the far side of a lane, the label would seem to belong to another arrow.
             let is_beyond = |lane| {
                 let y = self.layout.lanes.across(lane);
                 (anchors[0].y - y) * (rect.y - y) < 0.0
@@ -141,7 +143,8 @@ impl Placer<'_> {
         distances.iter().find_map(near)
     }
 
-    /// Without room for its words, a label is its sign alone.
+    /// Places a label near one of `anchors`, and draws it if `is_shown`. If its text does not fit, only its
+    /// symbol is used.
     fn label(&mut self, key: &str, label: &Label, anchors: &[Point], is_shown: bool) {
         let side = label.sign.map_or(0.0, |_| if self.layout.is_compact { 22.0 } else { 32.0 });
         let words = Font::Bold.width(&label.text) + 10.0;

@@ -1,4 +1,4 @@
-//! The large pictures of a puzzle's outcome. Each name has two: the harm, and the good outcome.
+//! Large illustrations of a puzzle's outcome. Each name has a failure variant and a success variant.
 
 use lightcone_engine::sim::Icon;
 
@@ -7,7 +7,7 @@ use crate::shape::{Figure, Point};
 use crate::stage::icons::{self, arc, disc, rect, rounded};
 use crate::theme::Colour;
 
-/// The picture of this name, in a square of so many pixels.
+/// Draws the success or failure illustration called `name`, in a square of `side` pixels.
 pub(crate) fn figure(name: &str, is_good: bool, at: Point, side: f64) -> Figure {
     let parts = match (name, is_good) {
         ("chat", true) => [bubble(-1.0, '?', Colour::White), bubble(1.0, '!', Colour::GreenFill)].concat(),
@@ -41,10 +41,11 @@ fn moved(mut parts: Parts, right: f64) -> Parts {
     parts
 }
 
-/// A post with a sign, above (-1) or below (1).
+/// Returns the parts of a speech bubble that contains `sign`, in the upper (`side` is -1) or lower (1)
+/// position.
 fn bubble(side: f64, sign: char, ground: Colour) -> Parts {
     let mut outline = rounded(-17.0, -11.0, 34.0, 22.0, 7.0);
-    // The tail, between the second and the third corner.
+    // Insert the bubble's tail between the second and third corners.
     outline.splice(12..12, [(-23.0, 3.0), (-17.0, -1.0)]);
     outline.iter_mut().for_each(|(x, _)| *x *= -side);
     let stroke = match sign {
@@ -77,7 +78,7 @@ fn torn_banknote() -> Parts {
     [half(-1.0, Colour::GreenFill), half(1.0, Colour::Pink)].concat()
 }
 
-/// A sack that is full, or whose coins fall through a hole.
+/// Returns the parts of a money bag that is either full or losing coins through a hole.
 fn purse(is_full: bool) -> Parts {
     let neck = vec![(-6.0, -10.0), (-11.0, -18.0), (11.0, -18.0), (6.0, -10.0)];
     let sack = (Colour::Brown, [arc((0.0, 7.0), (20.0, 17.0), -0.38, 1.38), neck].concat());
@@ -102,7 +103,7 @@ fn tag(y: f64, card: Colour) -> Parts {
     ]
 }
 
-/// A crown that leans to a side: -1, 0 or 1.
+/// Returns the parts of a crown that leans left (`side` is -1), stands upright (0) or leans right (1).
 fn crown(side: f64, scale: f64) -> Parts {
     let outline =
         [(-18.0, 16.0), (-22.0, -10.0), (-9.0, 1.0), (0.0, -15.0), (9.0, 1.0), (22.0, -10.0), (18.0, 16.0)];
