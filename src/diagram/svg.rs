@@ -210,12 +210,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_are_short() {
+    fn numbers_have_at_most_two_decimals() {
         assert_eq!([1.0, 0.5, -0.001, 2.346, 100.0].map(number), ["1", "0.5", "0", "2.35", "100"]);
     }
 
     #[test]
-    fn hostile_text_stays_text() {
+    fn markup_and_control_characters_are_escaped() {
         assert_eq!(escape("<a b=\"&\">\u{0}\n"), "&lt;a b=&quot;&amp;&quot;&gt;\u{fffd} ");
     }
 }

@@ -209,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn text_is_at_four_and_a_half_to_one_and_marks_at_three() {
+    fn text_and_marks_meet_wcag_contrast_ratios() {
         assert!((contrast("#ffffff", "#000000") - 21.0).abs() < 1e-9);
         for theme in [Theme::Light, Theme::Dark] {
             let against_panel = |tone| contrast(theme.colour(tone), theme.colour(Tone::Panel));
@@ -227,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn text_on_the_stage_is_at_four_and_a_half_to_one() {
+    fn stage_text_meets_the_wcag_contrast_ratio() {
         let lines = [Tone::Past, Tone::Future, Tone::Lost, Tone::Accent]
             .into_iter()
             .chain((0..7).map(Tone::conversation));
@@ -244,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn the_page_names_the_tokens_of_its_style() {
+    fn page_theme_uses_properties_defined_in_the_stylesheet() {
         let style = include_str!("../../www/style/tokens.css");
         let themed = [Colour::OnLine, Colour::Horizon, Colour::Sea, Colour::Land, Colour::Air, Colour::Star];
         for tone in Tone::ALL.into_iter().chain((0..7).map(Tone::conversation)).chain(themed.map(Tone::Stage))
