@@ -1,5 +1,5 @@
-//! The instrument `map`: a constellation over the Earth's coasts, with the nodes concerned marked, the route between two
-//! of them, and the record of what one asked the other.
+//! The `map` instrument. It draws a satellite constellation over the Earth's coastlines and highlights the
+//! relevant nodes. It can also show the route between two nodes and the history of requests between them.
 
 mod record;
 
@@ -18,26 +18,26 @@ use crate::stage::icons;
 use crate::theme::{Colour, Tone};
 
 const GOOD: Tone = Tone::Stage(Colour::Green);
-/// The latitudes of the upper and the lower edge, in degrees.
+/// Latitude of the map's top edge, in degrees. `SOUTH` is that of the bottom edge.
 const NORTH: f64 = 84.0;
 const SOUTH: f64 = -88.0;
-/// The least and the greatest ratio of the map's width to its height.
+/// Minimum and maximum aspect ratio of the map (width divided by height).
 const SHAPE: (f64, f64) = (1.5, 2.9);
-/// Without `by` and `of`, so many nodes are marked at most.
+/// Maximum number of highlighted nodes when the options `by` and `of` are not set.
 const MAX_MARKED: usize = 7;
 
-/// The picture under construction.
+/// A map picture under construction.
 struct Map<'a> {
     input: &'a Input<'a>,
     topology: &'a Topology,
     pen: Pen,
     field: Field,
     area: Rect,
-    /// The longitude in the middle.
+    /// The longitude at the centre of the map, in degrees.
     middle: f64,
-    /// The radius of a marked node's disc.
+    /// The radius of a highlighted node's disc, in pixels.
     radius: f64,
-    /// Where each node stands.
+    /// The screen position of each node.
     points: Vec<Point>,
     rows: Vec<Vec<String>>,
 }
@@ -110,7 +110,8 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
 }
 
 impl Map<'_> {
-    /// The point so many degrees east of the middle, and north. What lies beyond an edge stays on it.
+    /// Returns the screen point `east` degrees east of the map's centre at latitude `north`, clamped to the
+    /// map's edges.
     fn project(&self, east: f64, north: f64) -> Point {
         let (across, down) = (east / 360.0 + 0.5, (NORTH - north) / (NORTH - SOUTH));
         let Rect { x, y, width, height } = self.area;
@@ -121,7 +122,8 @@ impl Map<'_> {
         self.project((longitude - self.middle + 180.0).rem_euclid(360.0) - 180.0, latitude)
     }
 
-    /// Nodes without a place on the Earth stand in an arc, whose ends are at the latitude `over`.
+    /// Returns a node's screen position. Nodes without a geographic location form an arc whose ends are at
+    /// latitude `over`.
     fn place(&self, place: usize, over: f64) -> Point {
         match (self.topology.places[place], self.topology.constellation) {
             (Place::Ground { latitude, longitude }, _) => self.spot((latitude, longitude)),
@@ -141,7 +143,7 @@ impl Map<'_> {
         self.pen.class("earth");
         self.pen.rect(self.area, 0.0, Style::fill(Tone::Stage(Colour::Sea)));
         for ring in coasts::rings() {
-            // A coast may cross the edge, and go on at the other one.
+            // A coastline may wrap around the edge of the map.
             for shift in [-self.middle, 360.0 - self.middle] {
                 if ring.iter().any(|at| (at.x + shift).abs() < 180.0) {
                     let points = ring.iter().map(|at| self.project(at.x + shift, at.y)).collect();
@@ -151,7 +153,7 @@ impl Map<'_> {
         }
     }
 
-    /// The ends of a link, unless it passes over the edge.
+    /// Returns the screen endpoints of a link, or `None` if it wraps around the edge of the map.
     fn ends(&self, link: LinkId) -> Option<(Point, Point)> {
         let link = self.topology.links.get(link.index())?;
         let (from, to) = (*self.points.get(link.from.index())?, *self.points.get(link.to.index())?);
@@ -163,7 +165,8 @@ impl Map<'_> {
         self.input.cards.get(node.index()).map_or(Icon::Satellite, |card| card.icon)
     }
 
-    /// The links, and the nodes that are not marked. Satellites without orbits stand before the usual constellation.
+    /// Draws the links and the nodes that are not highlighted. If the scene's satellites have no orbits,
+    /// draws the default constellation behind them.
     fn constellation(&mut self, marked: &[NodeId]) {
         let (topology, size) = (self.topology, (0.85 * self.radius).min(self.area.width / 30.0));
         self.pen.class("map-link");
@@ -194,7 +197,7 @@ impl Map<'_> {
         }
     }
 
-    /// The way of the last request that was answered, broken while the answers stay away.
+    /// Draws the route of the last answered request. The line is dashed while requests are going unanswered.
     fn route(&mut self, record: &Record) {
         let Some(message) = record.routed() else { return };
         let fate = self.input.trace().fate(message);
@@ -220,7 +223,7 @@ impl Map<'_> {
         self.field.block(at, self.radius);
     }
 
-    /// A free place for a box beside a point, which it keeps clear of by so many pixels.
+    /// Finds and reserves a free position for a box of the given size, `clear` pixels away from `at`.
     fn room(&mut self, at: Point, clear: f64, size: (f64, f64)) -> Option<Point> {
         let (across, down) = (clear + size.0 / 2.0 + 4.0, clear + size.1 / 2.0 + 2.0);
         let ways = [(0.0, -1.0), (0.0, 1.0), (-1.0, 0.0), (1.0, 0.0), (1.0, 1.0), (-1.0, -1.0)];
@@ -230,7 +233,7 @@ impl Map<'_> {
         Some(free)
     }
 
-    /// A cross on each link that has lost requests or answers, with their number.
+    /// Draws a cross and a count on each link that has lost requests or replies.
     fn losses(&mut self, record: &Record) {
         let trace = self.input.trace();
         let mut links: Vec<(LinkId, usize)> = Vec::new();
@@ -249,7 +252,7 @@ impl Map<'_> {
             self.pen.cross(at, 0.4 * radius, Style::line(Tone::Stage(Colour::OnLine), 2.5).round());
             self.field.block(at, radius);
             let size = Font::Badge.extent(&text);
-            // Names take the room above.
+            // The space above is used by node names.
             let below = at.moved(size.0 / 2.0, radius + size.1 / 2.0 + 2.0);
             self.field.fill(Rect::around(below, size));
             self.pen.chip(below, &text, Font::Badge, Tone::Lost);
@@ -257,7 +260,8 @@ impl Map<'_> {
         }
     }
 
-    /// A marked node's name. The one that is asked also has the note, and if `asked` is true, what befell it.
+    /// Draws a highlighted node's name. `asked` is `Some` for the node that receives the requests, which also
+    /// gets the note; `Some(true)` adds whether it crashed or paused.
     fn name(&mut self, node: NodeId, asked: Option<bool>) {
         let (trace, font) = (self.input.trace(), Font::bold(0.7 * self.radius + 3.0));
         let stopped = trace.spans().filter(|span| span.nodes == [node]).find_map(|span| match span.kind {
@@ -289,7 +293,8 @@ impl Map<'_> {
         }
     }
 
-    /// How many satellites and stations there are, or with `is_locator` the note, on the lower edge.
+    /// Draws the numbers of satellites and stations at the bottom edge. With `is_locator`, the option `note`
+    /// replaces them.
     fn legend(&mut self, is_locator: bool) {
         let places = &self.topology.places;
         let stations = places.iter().filter(|place| matches!(place, Place::Ground { .. })).count();
@@ -320,13 +325,13 @@ impl Map<'_> {
         }
     }
 
-    /// The requests and answers that are under way.
+    /// Draws the requests and replies that are in flight.
     fn packets(&mut self, record: &Record) {
         let (input, trace) = (self.input, self.input.trace());
         for packet in input.source.in_flight.iter().filter(|packet| record.has(trace, packet.message)) {
             let Some((from, to)) = packet.link.and_then(|link| self.ends(link)) else { continue };
             let Some(sent) = trace.sent(packet.message) else { continue };
-            // The engine knows its place only at the last turn.
+            // The engine knows the packet's position only as of the last turn, so extrapolate.
             let passed =
                 input.now().max(trace.now()).since(trace.now()).0 as f64 / packet.remaining.0.max(1) as f64;
             let at = from.toward(to, f64::from(packet.progress) / 1_000.0).toward(to, passed.min(1.0));

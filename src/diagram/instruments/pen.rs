@@ -1,4 +1,4 @@
-//! Builds an instrument's drawing shape by shape, each above the ones before.
+//! Builds an instrument's drawing shape by shape. Each shape is drawn on top of the earlier ones.
 
 use lightcone_engine::sim::Icon;
 
@@ -11,14 +11,14 @@ use crate::stage::{chip, icons};
 use crate::theme::{Colour, Tone};
 use crate::view::View;
 
-/// The distance between the lines of a hatching, in pixels.
+/// Distance between hatching lines, in pixels.
 const HATCH: f64 = 9.0;
-/// The number of straight pieces of a curve.
+/// Number of straight segments that approximate a curve.
 const PIECES: u32 = 24;
-/// A box steps aside from a text by at most so many steps of two pixels.
+/// Maximum number of two-pixel steps by which a box is moved to avoid text.
 const NUDGES: i32 = 16;
 
-/// A drawing under construction.
+/// A builder for an instrument's drawing.
 pub(super) struct Pen {
     drawing: Drawing,
     class: &'static str,
@@ -31,12 +31,12 @@ impl Pen {
         Self { drawing, class: "", owner: None }
     }
 
-    /// The class of the figures that follow, by which tests and a host's style find them.
+    /// Sets the class of subsequent figures. Tests and a host page's styles select figures by class.
     pub(super) fn class(&mut self, class: &'static str) {
         self.class = class;
     }
 
-    /// Draws arrows and chips that belong to a message.
+    /// Runs `draw`, attributing the arrows and chips that it draws to the message `owner`.
     pub(super) fn owned<T>(&mut self, owner: Option<Hit>, draw: impl FnOnce(&mut Self) -> T) -> T {
         self.owner = owner;
         let drawn = draw(self);
@@ -48,7 +48,10 @@ impl Pen {
         Drawing { title: title.to_owned(), description, ..self.drawing }
     }
 
-    /// A painter reorders the shapes of a layer by style and puts texts last, so any other shape begins a new layer.
+    /// Adds a shape on top of the drawing.
+    ///
+    /// The painter reorders a layer's shapes by style and draws text last. Only text and strokes of the same
+    /// style can therefore share a layer; any other shape starts a new one.
     pub(super) fn shape(&mut self, shape: Shape, style: Style) {
         let is_text = |shape: &Shape| matches!(shape, Shape::Text { .. });
         let is_alike =
@@ -62,17 +65,17 @@ impl Pen {
         }
     }
 
-    /// The boxes of all texts so far.
+    /// Returns the bounding boxes of all text drawn so far.
     pub(super) fn written(&self) -> impl Iterator<Item = Rect> {
         self.drawing.shapes().filter_map(|(shape, _)| Rect::of_text(shape))
     }
 
-    /// What labels must keep off so far.
+    /// Returns an obstacle map of everything drawn so far, for placing labels.
     pub(super) fn field(&self) -> Field {
         Field::of(&self.drawing)
     }
 
-    /// A line from the rim of a label's box to what it names.
+    /// Draws a leader line from the edge of a label's box to the point `foot`.
     pub(super) fn leader(&mut self, label: Rect, foot: Point) {
         self.figure(leader(&Leader {
             from: label.grown(-4.0, -4.0).nearest(foot),
@@ -81,7 +84,7 @@ impl Pen {
         }));
     }
 
-    /// An arrow along a curve.
+    /// Draws an arrow along a polyline.
     pub(super) fn curved_arrow(&mut self, points: Vec<Point>, style: Style) {
         let [.., from, to] = points[..] else { return };
         self.part("curve", Shape::Path { points, closed: false }, style);
@@ -89,7 +92,7 @@ impl Pen {
         self.part("head", head(from, to, 7.0 + 2.0 * style.width), fill);
     }
 
-    /// Shortens each [`Self::curved_arrow`] of a class until its head lies below no later box or disc.
+    /// Shortens each [`Self::curved_arrow`] of the given class until no filled box or disc covers its head.
     pub(super) fn uncover_heads(&mut self, class: &str) {
         let covers = |(shape, style): &(Shape, Style)| match *shape {
             _ if style.fill.is_none() => None,
@@ -113,7 +116,7 @@ impl Pen {
         }
     }
 
-    /// All opaque rectangles so far.
+    /// Returns all mostly opaque filled rectangles drawn so far.
     pub(super) fn boxes(&self) -> impl Iterator<Item = Rect> {
         self.drawing.shapes().filter_map(|(shape, style)| match *shape {
             Shape::Rect { at, width, height, .. } if style.fill.is_some() && style.opacity > 0.5 => {
@@ -123,12 +126,13 @@ impl Pen {
         })
     }
 
-    /// Whether a box would cover a text.
+    /// Returns whether `area` overlaps any text drawn so far.
     pub(super) fn covers(&self, area: Rect) -> bool {
         self.written().any(|text| text.overlaps(area))
     }
 
-    /// A box at the nearest place in the drawing where it covers no text. Without one it stays.
+    /// Moves `area` to the nearest position inside the drawing that covers no text. Returns it unchanged if
+    /// there is none nearby.
     pub(super) fn nudged(&self, area: Rect) -> Rect {
         if !self.covers(area) {
             return area;
@@ -147,7 +151,7 @@ impl Pen {
         places.filter(is_free).min_by(|a, b| way(a).total_cmp(&way(b))).unwrap_or(area)
     }
 
-    /// Takes back each text with these words that a box would cover.
+    /// Removes every text that equals `words` and overlaps `area`.
     pub(super) fn erase(&mut self, words: &str, area: Rect) {
         for figure in self.drawing.layers.iter_mut().flatten() {
             figure.shapes.retain(|(shape, _)| {
@@ -157,7 +161,7 @@ impl Pen {
         }
     }
 
-    /// A figure of the stage, in a layer of its own.
+    /// Adds a complete figure in a new layer.
     pub(super) fn figure(&mut self, figure: Figure) {
         self.drawing.layers.push(vec![figure]);
     }
@@ -168,13 +172,13 @@ impl Pen {
         self.shape(Shape::Rect { at: Point::new(x, y), width, height, round }, style);
     }
 
-    /// A box in a pale shade of a tone's fill. Text on it is [`Tone::Ink`].
+    /// Draws a box in a pale shade of `tone`. Use [`Tone::Ink`] for text on it.
     pub(super) fn pale(&mut self, rect: Rect, round: f64, tone: Tone) {
         self.rect(rect, round, Style::fill(Tone::Panel));
         self.rect(rect, round, Style::fill(tone.filling()).faint(0.3));
     }
 
-    /// The plain ground of a card or a row.
+    /// Draws the plain background of a card or row.
     pub(super) fn card(&mut self, rect: Rect) {
         self.rect(rect, 12.0, Style::fill(Tone::Panel));
         self.rect(rect, 12.0, Style::line(Tone::Lane, 1.0).faint(0.5));
@@ -184,7 +188,7 @@ impl Pen {
         self.shape(Shape::Line(from, to), style);
     }
 
-    /// Straight lines from point to point; closed if the style has a fill.
+    /// Draws a polyline, which is closed if the style has a fill.
     pub(super) fn path(&mut self, points: Vec<Point>, style: Style) {
         self.shape(Shape::Path { points, closed: style.fill.is_some() }, style);
     }
@@ -193,7 +197,7 @@ impl Pen {
         self.shape(Shape::Circle { at, radius }, style);
     }
 
-    /// A line with a head at its end.
+    /// Draws a straight arrow.
     pub(super) fn arrow(&mut self, from: Point, to: Point, style: Style) {
         let (length, distance) = (7.0 + 2.0 * style.width, from.distance(to));
         if distance > length {
@@ -205,7 +209,7 @@ impl Pen {
         }
     }
 
-    /// A piece of an arrow's line.
+    /// Draws a segment of an arrow's shaft, without a head.
     pub(super) fn shaft(&mut self, from: Point, to: Point, style: Style) {
         self.part("arrow", Shape::Line(from, to), style);
     }
@@ -216,13 +220,14 @@ impl Pen {
         );
     }
 
-    /// A text whose middle is at the height of a point.
+    /// Draws text that is vertically centred on `at`.
     pub(super) fn text(&mut self, at: Point, text: &str, font: Font, tone: Tone, anchor: Anchor) {
         let (shape, style) = chip::written(text, font, tone, at, anchor);
         self.shape(shape, style);
     }
 
-    /// A text in the box of its font, such as [`Font::Chip`] or [`Font::Alarm`], moved sideways into the drawing. Returns the box.
+    /// Draws text in the box style of its font, such as [`Font::Chip`] or [`Font::Alarm`], and returns the
+    /// box. The box is shifted sideways to stay inside the drawing.
     pub(super) fn chip(&mut self, middle: Point, text: &str, font: Font, tone: Tone) -> Rect {
         let size = font.extent(text);
         let middle = self.inside(middle, size.0);
@@ -230,7 +235,7 @@ impl Pen {
         Rect::around(middle, size)
     }
 
-    /// The solid violet box that marks a handle. Returns the box.
+    /// Draws a drag handle as a labelled violet box, and returns the box.
     pub(super) fn grip(&mut self, middle: Point, text: &str) -> Rect {
         let width = Font::Value.width(text) + 22.0;
         let rect = Rect::around(self.inside(middle, width), (width, 30.0));
@@ -241,7 +246,7 @@ impl Pen {
         rect
     }
 
-    /// The round violet grip of a handle that slides sideways. Returns where it can be grabbed.
+    /// Draws the round violet knob of a horizontal drag handle, and returns its grab area.
     pub(super) fn knob(&mut self, at: Point, radius: f64) -> Rect {
         let class = std::mem::replace(&mut self.class, "grip");
         self.circle(at, radius, Style::fill(Tone::Accent).edged(Tone::Panel, 2.0));
@@ -254,24 +259,24 @@ impl Pen {
         Rect::around(at, (2.0 * radius + 4.0, 2.0 * radius + 4.0))
     }
 
-    /// A node's icon in a square of so many pixels.
+    /// Draws a node icon in a square of `size` pixels.
     pub(super) fn icon(&mut self, icon: Icon, middle: Point, size: f64) {
         self.figure(icons::figure(icon, middle, size / icons::SIZE));
     }
 
-    /// The mark of a failure.
+    /// Draws the starburst that marks a failure.
     pub(super) fn burst(&mut self, at: Point, radius: f64) {
         self.shape(burst(at, radius), Style::fill(Tone::Lost));
     }
 
-    /// A ✕.
+    /// Draws a diagonal cross that extends `reach` pixels to each side of `at`.
     pub(super) fn cross(&mut self, at: Point, reach: f64, style: Style) {
         for way in [-reach, reach] {
             self.line(Point::new(at.x - reach, at.y - way), Point::new(at.x + reach, at.y + way), style);
         }
     }
 
-    /// Diagonal lines that fill a rectangle.
+    /// Fills a rectangle with diagonal hatching.
     pub(super) fn hatch(&mut self, rect: Rect, tone: Tone) {
         let count = ((rect.width + rect.height) / HATCH).min(1_000.0) as u32;
         for along in (1..=count).map(|nth| f64::from(nth) * HATCH) {
@@ -288,13 +293,13 @@ impl Pen {
     }
 }
 
-/// The point at a share of the way along a cubic Bézier curve.
+/// Returns the point on a cubic Bézier curve at parameter `share`, from 0 to 1.
 pub(super) fn on_curve([a, b, c, d]: [Point; 4], share: f64) -> Point {
     let (ab, bc, cd) = (a.toward(b, share), b.toward(c, share), c.toward(d, share));
     ab.toward(bc, share).toward(bc.toward(cd, share), share)
 }
 
-/// A cubic Bézier curve as the points of a path.
+/// Approximates a cubic Bézier curve with a polyline.
 pub(super) fn curve(controls: [Point; 4]) -> Vec<Point> {
     (0..=PIECES).map(|nth| on_curve(controls, f64::from(nth) / f64::from(PIECES))).collect()
 }

@@ -1,4 +1,5 @@
-//! The instrument `queue`: what waits before a narrow link, or in a row that a server declares.
+//! The `queue` instrument. It shows the packets waiting for a bandwidth-limited link, or a queue that a
+//! server declares on its card.
 
 mod answers;
 mod item;
@@ -17,7 +18,8 @@ use crate::instruments::pen::Pen;
 use crate::shape::{Anchor, Font, Point};
 use crate::theme::Tone;
 
-/// How many fates `fits` reads at each end of a run. A narrow link adds one for every hop.
+/// Number of fate entries that `fits` inspects at each end of a run. A bandwidth-limited link records one for
+/// every hop.
 const FATES_READ: usize = 4_096;
 
 pub(super) fn fits(trace: &Trace, _: &[NodeCard]) -> bool {
@@ -36,7 +38,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     }
 }
 
-/// The node that an option names, if the option is given.
+/// Returns the node named by `option`, or `None` if the option is not set.
 fn node(input: &Input<'_>, option: &str) -> Result<Option<NodeId>, String> {
     let (Some(id), trace) = (input.spec.option(option), input.trace()) else { return Ok(None) };
     match NodeId::first(trace.nodes()).find(|node| trace.name(*node) == id) {
@@ -45,7 +47,7 @@ fn node(input: &Input<'_>, option: &str) -> Result<Option<NodeId>, String> {
     }
 }
 
-/// The error for a row that a node's card lacks.
+/// Returns the error message for a row that is missing from a node's card.
 fn no_row(input: &Input<'_>, node: NodeId, label: &str) -> String {
     let card = card(input, node);
     let labels: Vec<&str> = card.rows.iter().map(|row| row.label.as_str()).collect();
@@ -65,18 +67,19 @@ fn card_target(card: &NodeCard, area: Rect) -> Target {
     Target { action: Action::Node(card.node), name: card.name.clone(), area }
 }
 
-/// A packet's progress at the instant shown, which may lie after the last turn.
+/// Returns a packet's progress along its link, from 0 to 1, at the displayed time, which may be after the
+/// last turn.
 fn progress(input: &Input<'_>, packet: &InFlight) -> f64 {
     let (made, ahead) = (f64::from(packet.progress) / 1_000.0, input.now().since(input.trace().now()));
     made + (1.0 - made) * (ahead.0.min(packet.remaining.0) as f64 / packet.remaining.0.max(1) as f64)
 }
 
-/// The one large figure.
+/// The instrument's headline metric: a large number with a caption.
 struct Headline {
     number: usize,
-    /// What it counts.
+    /// The caption that says what the number counts.
     words: String,
-    /// A second line; it may be empty.
+    /// The caption's second line; may be empty.
     remark: String,
     tone: Tone,
 }

@@ -1,4 +1,5 @@
-//! Draws the messages of `logs`: entries along their column, all others on arcs, and the fields of one that is pointed at.
+//! Draws the messages of the `logs` instrument. Log entries travel along their column and other messages
+//! along arcs. The message under the pointer shows its fields.
 
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::{InFlight, Outcome, SpanKind};
@@ -14,11 +15,12 @@ use crate::theme::{Colour, Tone};
 use crate::{Hit, is_left_out};
 
 const MAX_MESSAGES: usize = 60;
-/// A reply whose label contains one of these is a refusal.
+/// Substrings of a reply's label that identify it as a refusal.
 const REFUSALS: [&str; 4] = ["refus", "reject", "nack", "not "];
-/// The part of its way on which a message is drawn, so that those sent together do not cover each other.
+/// The part of a message's path, as start and end fractions, within which it is drawn, so that messages sent
+/// together do not overlap.
 const WAY: (f64, f64) = (0.3, 0.82);
-/// How far from the middle of its row a message rests in a still picture, as a share of the row's height.
+/// Distance between a message and its row's centre in a still picture, as a fraction of the row's height.
 const REST: f64 = 0.3;
 
 /// A message's label. Labels are drawn last, above all arcs and dots.
@@ -30,7 +32,7 @@ struct Label {
     ink: Tone,
 }
 
-/// Draws the messages, and returns their targets.
+/// Draws the messages and returns their pointer targets.
 pub(super) fn draw(pen: &mut Pen, grid: &Grid, input: &Input<'_>) -> Vec<Target> {
     lost(pen, grid, input);
     let (trace, mut targets, mut labels, mut pointed) = (input.trace(), Vec::new(), Vec::new(), None);
@@ -42,7 +44,7 @@ pub(super) fn draw(pen: &mut Pen, grid: &Grid, input: &Input<'_>) -> Vec<Target>
         let action = Action::Point(Hit::Message(packet.message, packet.name.copy));
         let is_new = targets.iter().all(|it: &Target| it.action != action);
         let Some(flight) = Flight::read(input, packet.message).filter(|_| is_new) else { continue };
-        // A dot at rest tells nothing, unless it has fields to show.
+        // In a still picture, an unlabelled dot is useless unless it has fields to show.
         if input.view.speaks && input.spec.option("fields").is_none() && is_quiet(input, packet, &flight) {
             continue;
         }
@@ -64,7 +66,8 @@ pub(super) fn draw(pen: &mut Pen, grid: &Grid, input: &Input<'_>) -> Vec<Target>
     targets
 }
 
-/// Draws one message, as a dot if the step leaves it out or its label would cover another. Returns its box.
+/// Draws one message and returns its box. The message is only a dot if the lesson step hides it or its label
+/// would cover another.
 fn message(
     pen: &mut Pen,
     grid: &Grid,
@@ -78,7 +81,8 @@ fn message(
     let made =
         if packet.held_by.is_some() { 0.0 } else { (input.now().since(since).0 as f64 / whole).min(1.0) };
     let (arc, is_reply) = (grid.arc(from, to), trace.is_reply(packet.message));
-    // Beside a third row it would seem to be that server's. So a reply rests at its sender, and a request at its receiver.
+    // Beside a third row, the message would appear to belong to that server. So a still picture shows a reply
+    // at its sender and a request at its receiver.
     let rest = REST * from.height.min(to.height) / arc[0].distance(arc[3]).max(1.0);
     let share = match (input.view.speaks, is_reply && flight.place.is_none()) {
         (true, true) => rest,
@@ -113,7 +117,7 @@ fn message(
     let size = Font::Chip.extent(&text);
     let right = if flight.place.is_some() { input.view.width } else { grid.area.x };
     let x = at.x.min(right - size.0 / 2.0 - 2.0).max(size.0 / 2.0 + 2.0);
-    // In a still picture a label steps aside from the entries' texts.
+    // In a still picture, move the label off the text of the log entries.
     let moved = |by: f64| Rect::around(Point::new(x, at.y + by), size);
     let mut nearby = (0..20).flat_map(|nth| [-2.0, 2.0].map(|step| moved(step * f64::from(nth))));
     let rests_on_log = input.view.speaks && flight.place.is_some();
@@ -140,7 +144,8 @@ fn is_quiet(input: &Input<'_>, packet: &InFlight, flight: &Flight) -> bool {
         || trace.is_reply(packet.message) && is_superseded(input, packet, flight.sent)
 }
 
-/// Whether a later reply left on the same link at the same instant. Only one of them has room for its label.
+/// Returns whether another reply was sent after this one on the same link at the same instant. There is space
+/// for only one of their labels.
 fn is_superseded(input: &Input<'_>, packet: &InFlight, sent: EventId) -> bool {
     let trace = input.trace();
     let replies = input.source.in_flight.iter().filter(|other| {
@@ -152,7 +157,7 @@ fn is_superseded(input: &Input<'_>, packet: &InFlight, sent: EventId) -> bool {
     })
 }
 
-/// A ✕ where a message was lost, for as long as a flight takes.
+/// Draws a cross for each recently lost message. The cross stays for the longest link delay.
 fn lost(pen: &mut Pen, grid: &Grid, input: &Input<'_>) {
     let (trace, links) = (input.trace(), input.source.topology.map_or(&[][..], |it| &it.links));
     let flight = links.iter().map(|link| link.delay.0).max().unwrap_or(0);
@@ -167,7 +172,7 @@ fn lost(pen: &mut Pen, grid: &Grid, input: &Input<'_>) {
     for (message, made) in recorded.chain(since_turn.map(|packet| (packet.message, 1.0))) {
         let ends = grid.row(trace.sender(message)).zip(grid.row(trace.receiver(message)));
         let Some(arc) = ends.map(|(from, to)| grid.arc(from, to)) else { continue };
-        // A message is lost at its partition's wall. Half way it could stand beside a third row.
+        // Draw the loss at the partition's boundary. Halfway along the arc, it could be beside a third row.
         let walls = trace.spans().filter(|span| span.kind == SpanKind::Partition && span.to.is_none());
         let mut sides = walls.map(|span| {
             [trace.sender(message), trace.receiver(message)].map(|node| span.nodes.contains(&node))

@@ -1,4 +1,5 @@
-//! The record below a map: a tile for each request of one node to another, and the length of the last silence.
+//! Draws the request history below a map: a tile for each request from one node to another, and the length of
+//! the last period without replies.
 
 use lightcone_engine::base::{MessageId, NodeId, TrueTime};
 use lightcone_engine::sim::{EventKind, Trace};
@@ -11,16 +12,16 @@ use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::{Colour, Tone};
 use crate::words;
 
-/// Its height, in pixels.
+/// Height of the request history, in pixels.
 pub(super) const HEIGHT: f64 = 70.0;
-/// So many of the last requests have a tile.
+/// Number of most recent requests that get a tile.
 const TILES: usize = 14;
 
 struct Request {
     message: MessageId,
     number: Option<u32>,
     sent: TrueTime,
-    /// Whether the answer came in time; `None` while it still may.
+    /// Whether the reply arrived before the timeout, or `None` while the request is pending.
     is_answered: Option<bool>,
 }
 
@@ -28,12 +29,13 @@ pub(super) struct Record {
     pub by: NodeId,
     pub of: NodeId,
     requests: Vec<Request>,
-    /// The second of the day at which the run begins.
+    /// The time of day at which the run starts, in seconds since midnight, if it is given.
     begins: Option<u64>,
 }
 
 impl Record {
-    /// The record that the settings ask for, if they do. An answer is a reply with its request's number.
+    /// Reads the request history from the trace, or returns `None` if the settings do not ask for one.
+    /// Replies are matched to requests by number.
     pub(super) fn read(input: &Input<'_>) -> Result<Option<Self>, String> {
         let (spec, trace) = (input.spec, input.trace());
         let Some(label) = spec.fields.first() else { return Ok(None) };
@@ -70,13 +72,13 @@ impl Record {
         Ok(Some(Self { by, of, requests, begins }))
     }
 
-    /// Whether a message is one of the requests, or an answer.
+    /// Returns whether `message` is one of the tracked requests or a reply.
     pub(super) fn has(&self, trace: &Trace, message: MessageId) -> bool {
         self.requests.iter().any(|request| request.message == message)
             || (trace.sender(message), trace.receiver(message)) == (self.of, self.by)
     }
 
-    /// The last request that went all the way.
+    /// Returns the last request that was answered in time.
     pub(super) fn routed(&self) -> Option<MessageId> {
         Some(self.requests.iter().rfind(|request| request.is_answered == Some(true))?.message)
     }
@@ -85,7 +87,8 @@ impl Record {
         self.requests.iter().rev().find_map(|request| request.is_answered) == Some(false)
     }
 
-    /// Draws it into an area. Returns the same in words.
+    /// Draws the request history in `area`. Returns a row for the text alternative if a displayed request
+    /// timed out.
     pub(super) fn draw(&self, pen: &mut Pen, input: &Input<'_>, area: Rect) -> Option<Vec<String>> {
         let requests = &self.requests[self.requests.len().saturating_sub(TILES)..];
         let (pitch, middle) = (area.width / TILES as f64, area.y + 40.0);
@@ -131,7 +134,7 @@ impl Record {
     }
 }
 
-/// An instant as a time of day, if the run began at a known second of it.
+/// Formats `at` as a time of day if the run's start time `begins` is known, and otherwise as elapsed time.
 fn clock(begins: Option<u64>, at: TrueTime) -> String {
     let Some(begins) = begins else { return words::rough(at.since_epoch()) };
     let second = begins + at.0 / 1_000_000_000;

@@ -1,4 +1,4 @@
-//! A server's answers second by second: a tile for each, useful or too late.
+//! A per-second chart of a server's replies, with one tile for each reply, marked as useful or too late.
 
 use std::collections::BTreeMap;
 
@@ -15,15 +15,15 @@ use crate::theme::{Colour, Tone};
 use crate::words;
 
 const SECOND: u64 = Duration::secs(1).0;
-/// The most seconds that are drawn; earlier ones scroll out.
+/// Maximum number of seconds in the chart. Earlier seconds scroll out of view.
 const SECONDS: u64 = 30;
-/// The least number of rows of tiles.
+/// Minimum number of tile rows in the chart.
 const ROWS: usize = 6;
-/// For how long an answer is shown at its client.
+/// Time for which a reply is shown at its client after it arrives.
 const NEWS: Duration = Duration::millis(400);
 pub(super) const USEFUL: Tone = Tone::Stage(Colour::Green);
 
-/// How many answers arrived in one second.
+/// The numbers of useful and late replies that arrived in one second.
 #[derive(Clone, Copy, Default)]
 struct Second {
     useful: usize,
@@ -31,18 +31,19 @@ struct Second {
 }
 
 pub(super) struct Answers {
-    /// The first second that is drawn, and how many have room.
+    /// The first second in the chart, and the number of seconds that fit.
     span: (u64, u64),
-    /// The seconds from that one on, of which the last has only begun.
+    /// The reply counts for each displayed second. The last second is still in progress.
     seconds: Vec<Second>,
-    /// Whether the answer that has just arrived was useful, if one has.
+    /// Whether the reply that has just arrived was useful, or `None` if none has just arrived.
     pub(super) latest: Option<bool>,
-    /// When the work on each answer began, and how long it took.
+    /// The start time and duration of the server's work on each reply.
     services: Vec<(TrueTime, Duration)>,
 }
 
 impl Answers {
-    /// An answer is a reply other than a refusal. It is useful if its receiver reacts with the word `useful`.
+    /// Counts a server's replies per second, excluding refusals. A reply is useful if its receiver reacts
+    /// with an event labelled `useful`.
     pub(super) fn of(input: &Input<'_>, server: NodeId, useful: &str) -> Result<Self, String> {
         let (trace, now) = (input.trace(), input.now().0 / SECOND);
         let end = input.engine.map_or(0, |engine| engine.setup().horizon.0.div_ceil(SECOND));
@@ -68,7 +69,7 @@ impl Answers {
         Ok(Self { span: (first, room), seconds, latest, services: services(input, server) })
     }
 
-    /// The useful answers of the last completed second.
+    /// Returns a headline with the number of useful replies in the last complete second.
     pub(super) fn headline(&self) -> Headline {
         let Second { useful, late } = self.seconds.iter().nth_back(1).copied().unwrap_or_default();
         let words = if useful == 1 { say!("queue.one-useful") } else { say!("queue.useful") };
@@ -100,7 +101,7 @@ impl Answers {
         let mut notes: Vec<_> = bands(input).collect();
         notes.sort_by_key(|note| note.from);
         let end = |note: &Note<'_>| note.to.unwrap_or_else(|| input.now());
-        // Stretches that overlap are one band, which names no node.
+        // Merge overlapping intervals into one band, whose label names no node.
         for group in notes.chunk_by(|one, next| next.from < end(one)) {
             let note = &group[0];
             let (from, to) = (x(note.from), x(group.iter().map(end).fold(note.from, TrueTime::max)));
@@ -143,8 +144,11 @@ impl Answers {
         pen.chip(Point::new(now, y), &words::rough(input.now().since_epoch()), Font::Badge, Tone::Ink);
     }
 
-    /// The answers a second that the server can give from the start, and from each edge of a band on.
-    /// Its card has only the present number, so an earlier one is measured by the first service since then.
+    /// Returns the server's capacity in replies per second, from the start and from each edge of a shaded
+    /// interval.
+    ///
+    /// The card holds only the current capacity, so each earlier value is measured from the first service
+    /// time in its interval.
     fn capacities(&self, input: &Input<'_>, present: u64) -> Vec<(TrueTime, f64)> {
         let edges = bands(input).flat_map(|band| [Some(band.from), band.to]).flatten();
         let edges: Vec<TrueTime> = [TrueTime::ZERO].into_iter().chain(edges).collect();
@@ -156,7 +160,8 @@ impl Answers {
     }
 }
 
-/// A server works on a request once that has arrived, and the answer before is sent.
+/// Returns the start and duration of the server's work on each request. Work starts once the request has
+/// arrived and the previous reply has been sent.
 fn services(input: &Input<'_>, server: NodeId) -> Vec<(TrueTime, Duration)> {
     let (trace, mut arrivals, mut all) = (input.trace(), BTreeMap::new(), Vec::new());
     let mut free = TrueTime::ZERO;
@@ -175,7 +180,7 @@ fn services(input: &Input<'_>, server: NodeId) -> Vec<(TrueTime, Duration)> {
     all
 }
 
-/// A line that steps to each level's height at its left end, up to `now`.
+/// Draws the capacity as a step line through the `(x, y)` points in `levels`, ending at x coordinate `now`.
 fn draw_capacity(pen: &mut Pen, levels: &[(f64, f64)], now: f64) {
     let Some(&(left, first)) = levels.first() else { return };
     let ends = levels[1..].iter().map(|it| it.0).chain([now]);
@@ -186,7 +191,7 @@ fn draw_capacity(pen: &mut Pen, levels: &[(f64, f64)], now: f64) {
     pen.text(Point::new(left - 6.0, first), say!("queue.capacity"), Font::Small, Tone::Dim, Anchor::End);
 }
 
-/// The stretches with the words of the option `band`, with or without their number.
+/// Returns the recorded intervals whose label matches the option `band`, with or without their number.
 pub(super) fn bands<'a>(input: &'a Input<'_>) -> impl Iterator<Item = Note<'a>> {
     let is_named = |note: &Note<'_>, label: &str| {
         label == note.words || note.number.is_some_and(|number| label == format!("{} {number}", note.words))

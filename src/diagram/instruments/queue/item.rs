@@ -1,4 +1,4 @@
-//! One item of a queue: its box, and its row in the text twin.
+//! One item of a queue: its box, and its row in the text alternative.
 
 use lightcone_engine::base::{Duration, MessageId};
 use lightcone_engine::sim::Trace;
@@ -15,27 +15,27 @@ pub(super) const REPEAT: Tone = Tone::Stage(Colour::Yellow);
 pub(super) const ON_FILL: Tone = Tone::Stage(Colour::OnFill);
 pub(super) const REPEAT_MARK: &str = "↻";
 
-/// A box narrower than this has no outline and no mark, in pixels.
+/// Width in pixels below which an item's box has no outline or symbol.
 const THIN: f64 = 9.0;
 
-/// Whether the sender still waits for an item's answer.
+/// Whether the sender of a queued request is still waiting for the reply.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Deadline {
-    /// The instrument's settings name no timer.
+    /// The deadline is unknown, because the instrument's settings name no timer.
     Unknown,
-    /// The time left, and its share of the whole timeout.
+    /// The sender is waiting. Holds the remaining time, also as a fraction of the timeout.
     Left(Duration, f64),
-    /// The sender has retried, and still accepts this attempt's answer.
+    /// The sender has retried, but still accepts a reply to this attempt.
     Retried,
-    /// Nobody waits for it.
+    /// Nobody is waiting for the reply any more.
     Abandoned,
 }
 
 #[derive(Clone, Debug)]
 pub(super) struct Queued {
-    /// Its label in full.
+    /// The item's full label.
     pub(super) name: String,
-    /// A text on its box, in place of the mark of a repeat.
+    /// The text on the item's box. A retry shows the retry symbol instead.
     pub(super) text: String,
     pub(super) tone: Tone,
     pub(super) is_repeat: bool,
@@ -43,7 +43,7 @@ pub(super) struct Queued {
 }
 
 impl Queued {
-    /// A first try or a repeat, without a name.
+    /// Creates an unnamed item, styled as a first attempt or a retry.
     pub(super) fn plain(is_repeat: bool) -> Self {
         let tone = if is_repeat { REPEAT } else { FIRST };
         Self { name: String::new(), text: String::new(), tone, is_repeat, deadline: Deadline::Unknown }
@@ -58,7 +58,7 @@ impl Queued {
         self.deadline == Deadline::Abandoned
     }
 
-    /// The class of its box while it waits.
+    /// Returns the figure class of the item's box while it is queued.
     pub(super) fn class(&self) -> &'static str {
         match (self.is_abandoned(), self.is_repeat) {
             (true, _) => "queue-abandoned",
@@ -67,7 +67,8 @@ impl Queued {
         }
     }
 
-    /// Draws its box, whose colour drains towards the deadline. The outer rectangle alone gets the class.
+    /// Draws the item's box, whose fill drains as the deadline approaches. Only the outer rectangle gets
+    /// `class`.
     pub(super) fn draw_box(&self, pen: &mut Pen, rect: Rect, class: &'static str) {
         let (is_thin, round) = (rect.width < THIN, (rect.width / 5.0).min(9.0));
         let filled =
@@ -89,7 +90,7 @@ impl Queued {
         }
     }
 
-    /// Draws its box with its text, or with a mark that says what the colour does.
+    /// Draws the item's box with its text, or with a symbol that marks it as retried or abandoned.
     pub(super) fn draw(&self, pen: &mut Pen, rect: Rect, class: &'static str) {
         self.draw_box(pen, rect, class);
         if rect.width < THIN {
@@ -111,7 +112,7 @@ impl Queued {
         }
     }
 
-    /// Draws it on its way, where it may lie on others.
+    /// Draws an item in transit, which may overlap other items.
     pub(super) fn draw_moving(&self, pen: &mut Pen, rect: Rect) {
         pen.erase(REPEAT_MARK, rect);
         self.draw(pen, rect, "");
@@ -129,7 +130,8 @@ impl Queued {
     }
 }
 
-/// The text twin of the items in service, under the word `active`, and of each queue with its next item first.
+/// Builds the text alternative: the items in service, labelled `active`, followed by each queue from front to
+/// back.
 pub(super) fn twin(active: &str, serving: &[&Queued], queues: &[Vec<&Queued>]) -> Twin {
     let head = [say!("queue.place"), say!("queue.item"), say!("queue.attempt"), say!("queue.time-left")];
     let mut rows: Vec<Vec<String>> = serving.iter().map(|item| item.cells(active.to_owned())).collect();

@@ -1,4 +1,4 @@
-//! Reads one link's queue from the fates of the bandwidth fault and the packets in flight.
+//! Reconstructs one link's queue from the bandwidth fault's fate entries and the packets in flight.
 
 use std::collections::BTreeSet;
 
@@ -9,14 +9,16 @@ use super::item::Queued;
 use crate::instruments::Input;
 
 pub(super) const FAULT: &str = "bandwidth";
-/// The effect in the fate of a packet that meets a busy link; its size is the bytes that wait.
+/// The effect name recorded when a packet finds its link busy. The entry's size is the number of queued
+/// bytes.
 const QUEUE: &str = "queue";
-/// The effect in the fate of a packet that goes onto a link; its size is a time.
+/// The effect name recorded when a packet is transmitted on a link. The entry's size is a duration.
 const TRANSMISSION: &str = "transmission";
-/// How many of the delivered messages are kept.
+/// Maximum number of recently delivered messages to show.
 const DELIVERED: usize = 8;
 
-/// The label and the slots of the receiver's row `has`. The message with the number n fills the nth slot.
+/// The label and slots of the receiver's card row named by the option `has`. Message number n fills the n-th
+/// slot.
 type Slots = (String, Vec<Option<Item>>);
 
 pub(super) struct Packet {
@@ -24,7 +26,7 @@ pub(super) struct Packet {
     pub(super) name: MessageRef,
     pub(super) word: String,
     pub(super) number: Option<u32>,
-    /// How far along the link it is, from 0 to 1.
+    /// The packet's progress along the link, from 0 to 1.
     pub(super) progress: f64,
 }
 
@@ -33,11 +35,11 @@ pub(super) struct LinkQueue {
     pub(super) to: NodeId,
     /// The link's capacity with its unit; `None` while bandwidth is unlimited.
     pub(super) capacity: Option<String>,
-    /// In the order in which they joined the queue.
+    /// The queued packets, in the order in which they joined the queue.
     pub(super) waiting: Vec<Packet>,
-    /// The foremost first.
+    /// The packets that are crossing the link, furthest ahead first.
     pub(super) crossing: Vec<Packet>,
-    /// The last few, the latest first.
+    /// The most recently delivered packets, latest first.
     pub(super) delivered: Vec<Packet>,
     pub(super) sent: usize,
     pub(super) repeats: usize,
@@ -46,7 +48,7 @@ pub(super) struct LinkQueue {
 }
 
 impl LinkQueue {
-    /// The foremost packet whose slot at the receiver is empty.
+    /// Returns the packet furthest ahead whose slot at the receiver is still empty.
     pub(super) fn awaited(&self) -> Option<MessageRef> {
         let (_, slots) = self.has.as_ref()?;
         let slot = |packet: &Packet| slots.get(packet.number?.checked_sub(1)? as usize);
@@ -94,7 +96,7 @@ pub(super) fn read(input: &Input<'_>) -> Result<LinkQueue, String> {
     })
 }
 
-/// The ends of the link that the settings name, or else of the most loaded one.
+/// Returns the end nodes of the link named in the settings, or else of the most loaded link.
 fn ends(input: &Input<'_>, topology: &Topology) -> Result<(NodeId, NodeId), String> {
     let (trace, links) = (input.trace(), &topology.links);
     match (super::node(input, "from")?, super::node(input, "to")?) {
@@ -108,7 +110,8 @@ fn ends(input: &Input<'_>, topology: &Topology) -> Result<(NodeId, NodeId), Stri
     }
 }
 
-/// The link with the largest sum of an effect. Another takes over only at twice that sum, so that the choice rarely changes.
+/// Returns the index of the link with the largest total size for `effect`. Another link takes over only at
+/// twice that total, so that the choice rarely changes.
 fn most_loaded(trace: &Trace, links: usize, effect: &str) -> Option<usize> {
     let (mut loads, mut most) = (vec![0_u64; links], None);
     for fate in trace.fates().filter(|fate| fate.fault == FAULT && fate.effect == effect) {
@@ -121,7 +124,8 @@ fn most_loaded(trace: &Trace, links: usize, effect: &str) -> Option<usize> {
     most
 }
 
-/// The messages that are marked as retries, or that equal an earlier one with a number in ends, label and payload.
+/// Returns the messages that are marked as retries, or that repeat an earlier numbered message with the same
+/// endpoints, label and payload.
 fn repeats(trace: &Trace, traffic: &[MessageId]) -> Vec<MessageId> {
     let mut seen = BTreeSet::new();
     let is_repeat = |&message: &MessageId| {
@@ -136,7 +140,7 @@ fn repeats(trace: &Trace, traffic: &[MessageId]) -> Vec<MessageId> {
 fn packet(trace: &Trace, message: MessageId, copy: u16, is_repeat: bool) -> Packet {
     let item = Queued::of(trace, message, is_repeat);
     let number = trace.sent(message).and_then(|sent| trace.label_number(sent));
-    // A label may have its number in the middle, or a node's name for it.
+    // A label may have its number in the middle, or a node's name instead of the number.
     let word = number.and_then(|number| item.name.strip_suffix(&format!(" {number}")));
     Packet {
         name: trace.message_ref(message, copy),

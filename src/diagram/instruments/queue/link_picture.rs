@@ -14,7 +14,7 @@ use crate::theme::Tone;
 
 const STRIP: f64 = 0.42;
 const NARROW_STRIP: f64 = 0.34;
-/// The least width of a packet that can be tapped, in pixels.
+/// Minimum width at which a packet can be tapped, in pixels.
 const TAPPABLE: f64 = 24.0;
 
 struct Picture<'a> {
@@ -23,7 +23,7 @@ struct Picture<'a> {
     pen: Pen,
     targets: Vec<Target>,
     is_narrow: bool,
-    /// Whether the receiver's wait breaks a claim.
+    /// Whether a claim is violated while the receiver is still waiting for a packet.
     is_harmed: bool,
     wide: Rect,
     neck: Rect,
@@ -63,12 +63,12 @@ pub(super) fn draw(input: &Input<'_>, link: &LinkQueue) -> Instrument {
     }
 }
 
-/// Whether there is room for the pipe alone, as in twins.
+/// Returns whether the picture is only tall enough for the pipe, as when runs are compared side by side.
 fn is_low(input: &Input<'_>) -> bool {
     input.view.height < if input.is_narrow() { 260.0 } else { 350.0 }
 }
 
-/// The wide part of the pipe, and its neck.
+/// Returns the rectangles of the pipe's wide part and of its neck.
 fn layout(input: &Input<'_>, link: &LinkQueue) -> (Rect, Rect) {
     let (width, height) = (input.view.width, input.view.height);
     let (left, right, above, below, most, bore) = match input.is_narrow() {
@@ -111,7 +111,7 @@ impl Picture<'_> {
         }
     }
 
-    /// The sender and the receiver, and what the receiver has.
+    /// Draws the sender, the receiver and the items received so far.
     fn ends(&mut self) {
         let (wide, neck) = (self.wide, self.neck);
         let (left, right) = if self.is_narrow { (50.0, 50.0) } else { (128.0, 188.0) };
@@ -153,7 +153,7 @@ impl Picture<'_> {
         self.targets.push(card_target(card, area));
     }
 
-    /// The receiver's row, with its label before it.
+    /// Draws the slots that show which items the receiver has, preceded by their label.
     fn slots(&mut self, area: Rect) {
         let Some((label, slots)) = &self.link.has else { return };
         let label = Font::Small.cut(label, area.width / 3.0);
@@ -199,7 +199,7 @@ impl Picture<'_> {
         }
     }
 
-    /// A packet's word above its number, as far as they fit.
+    /// Draws a queued packet's name above its number, omitting whatever does not fit.
     fn upright_text(&mut self, packet: &Packet, rect: Rect) {
         let word =
             if packet.item.is_repeat && packet.number.is_some() { say!("queue.copy") } else { &packet.word };
@@ -214,7 +214,7 @@ impl Picture<'_> {
         }
     }
 
-    /// A packet with its label on one line.
+    /// Draws a packet with its label on one line.
     fn flat(&mut self, packet: &Packet, rect: Rect, class: &'static str) {
         packet.item.draw_box(&mut self.pen, rect, class);
         let number = packet.number.map(|it| it.to_string()).unwrap_or_default();
@@ -232,7 +232,7 @@ impl Picture<'_> {
         );
     }
 
-    /// Writes the first text that fits a width, in the first font in which it does.
+    /// Draws the first of `texts` that fits `width`, in the first of `fonts` in which it fits.
     fn fitted(&mut self, at: Point, texts: &[&str], fonts: &[Font], width: f64) {
         let font =
             |text: &str| fonts.iter().copied().find(|font| !text.is_empty() && font.width(text) <= width);
@@ -241,7 +241,7 @@ impl Picture<'_> {
         }
     }
 
-    /// Makes a packet a target, and points at it if the receiver waits for it in vain.
+    /// Makes a packet tappable, and highlights it if the receiver's wait for it violates a claim.
     fn mark(&mut self, packet: &Packet, rect: Rect) {
         if self.input.is_network && rect.width >= TAPPABLE {
             let name = say!("queue.lose", message = packet.item.name);
@@ -278,7 +278,7 @@ impl Picture<'_> {
         }
     }
 
-    /// What has arrived, in the pipe's order: the earliest is furthest to the right.
+    /// Draws the recently delivered packets in the same order as in the pipe, with the earliest on the right.
     fn delivered(&mut self) {
         let (link, label) = (self.link, say!("queue.delivered"));
         let (pitch, height, drop, margin) =

@@ -1,4 +1,5 @@
-//! Reads a front's connection pool from its card: which backend holds each place, and how each backend is.
+//! Reads a front-end proxy's connection pool from the cards: which backend holds each slot, and each
+//! backend's health.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{NodeCard, NodeStatus, Role, Widget};
@@ -8,9 +9,9 @@ use crate::instruments::Input;
 
 pub(super) struct Backend<'a> {
     pub(super) card: &'a NodeCard,
-    /// How many places it holds.
+    /// The number of pool slots that the backend holds.
     pub(super) held: usize,
-    /// What is wrong with it, if anything.
+    /// A description of the backend's problem, or `None` if it is healthy.
     pub(super) trouble: Option<String>,
     pub(super) is_breaker_open: bool,
 }
@@ -36,7 +37,8 @@ impl Pool<'_> {
     }
 }
 
-/// The backends are the other servers. The front's rows name each by its place among them, counted from 1.
+/// Reads the connection pool from a card row of the proxy `front`. The other servers are the backends, which
+/// the row identifies by their 1-based index.
 pub(super) fn read<'a>(input: &Input<'a>, front: NodeId, row: &str) -> Result<Pool<'a>, String> {
     let slots = |label: Option<&str>| match label.and_then(|label| input.row(front, label)) {
         Some(Widget::Keys(slots)) => slots.as_slice(),

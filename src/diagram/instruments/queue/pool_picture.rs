@@ -1,4 +1,5 @@
-//! Draws a connection pool: the requests that wait, the front with its places, and a pipe to each backend.
+//! Draws a connection pool: the waiting requests, the front-end proxy with its slots, and a pipe to each
+//! backend.
 
 use lightcone_engine::sim::Icon;
 use lightcone_words::say;
@@ -13,9 +14,9 @@ use crate::shape::{Anchor, Font, Point, Style};
 use crate::stage::chip::filled;
 use crate::theme::Tone;
 
-/// A lower picture has no room for the answers, in pixels.
+/// Minimum picture height at which the chart of replies is shown, in pixels.
 const MIN_WITH_ANSWERS: f64 = 310.0;
-/// How many places of the pool stand in a row.
+/// Number of pool slots per row.
 const COLUMNS: usize = 3;
 
 pub(super) fn draw(input: &Input<'_>, server: &ServerQueue, pool: &Pool<'_>) -> Instrument {
@@ -74,7 +75,7 @@ fn twin(pool: &Pool<'_>) -> Twin {
     Twin { head: head.map(str::to_owned).to_vec(), rows: pool.backends.iter().map(row).collect() }
 }
 
-/// A place that the backend at `nth` holds.
+/// Draws a pool slot that is held by backend `nth`.
 fn draw_place(pen: &mut Pen, (nth, backend): (usize, &Backend<'_>), rect: Rect) {
     pen.rect(
         rect,
@@ -164,7 +165,7 @@ fn draw_front(pen: &mut Pen, name: &str, pool: &Pool<'_>, area: Rect, font: Font
     }
 }
 
-/// The clients, and below them a pile of the requests that wait for a place.
+/// Draws the clients and, below them, a pile of the requests that are waiting for a pool slot.
 fn draw_waiting(pen: &mut Pen, server: &ServerQueue, area: Rect, font: Font) {
     let (count, size, x) = (server.waiting().count(), 2.8 * font.size(), area.middle().x);
     pen.icon(Icon::Woman, Point::new(x, area.y + size / 2.0), size);
