@@ -1,4 +1,5 @@
-//! The claims that scenes make of every run, over many seeds, sets of faults and actions by hand.
+//! Checks each scene's invariants (claims with `Scope::EveryRun`) over many seeds, fault combinations and
+//! user actions.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,10 +8,10 @@ use lightcone::faults;
 use lightcone::scenes::{self, Evidence, RunSpec, Scene, Scope, Verdict};
 use lightcone::sim::{Act, Dial, Ended, Engine, NodeStatus, Settings, Tape, Unit};
 
-/// How many seeds every scene is tried with.
+/// The number of seeds to try for each scene.
 const SEEDS: u64 = 50;
 
-/// For each fault, whether its assumption is held.
+/// A map from fault ID to whether its assumption is held, that is, whether the fault is disabled.
 type Assumptions = BTreeMap<String, bool>;
 
 pub(crate) fn draw(seed: u64, name: &str) -> Draw {
@@ -18,14 +19,16 @@ pub(crate) fn draw(seed: u64, name: &str) -> Draw {
         .draw(name, Cause { from: NodeId(0), to: NodeId(0), nth: 0, copy: 0, hop: 0 })
 }
 
-/// Seed 0 holds all assumptions and seed 1 none. Other seeds draw each on its own.
+/// Chooses the enabled faults for a seed: none for seed 0, all for seed 1, and each independently at random
+/// otherwise.
 pub(crate) fn assumptions(seed: u64) -> Assumptions {
     let mut draw = draw(seed, "assumptions");
     let mut is_held = || if seed < 2 { seed == 0 } else { draw.below(2) == 0 };
     faults::ALL.iter().map(|fault| (fault.id.to_owned(), is_held())).collect()
 }
 
-/// Whether the sets include all held, none held, and every pair of faults in its four combinations.
+/// Returns whether `sets` covers all faults off, all faults on, and the four on/off combinations of every
+/// pair of faults.
 fn covers_all_pairs(sets: &[Assumptions]) -> bool {
     let has_all = |held: bool| sets.iter().any(|set| set.values().all(|it| *it == held));
     let ids = || faults::ALL.iter().map(|fault| fault.id);
@@ -41,7 +44,7 @@ fn the_seeds_switch_every_pair_of_faults_in_all_four_ways() {
     assert!(covers_all_pairs(&(0..SEEDS).map(assumptions).collect::<Vec<_>>()));
     let mixed = (0..1_000).filter(|seed| seed % 3 == 2).map(assumptions);
     assert!(covers_all_pairs(&mixed.chain([0, 1].map(assumptions)).collect::<Vec<_>>()));
-    // Canaries: faults that share a bit of the seed switch together.
+    // Negative controls: faults that share a bit of the seed always switch together, so coverage must fail.
     let bits: [fn(usize, &str) -> usize; 2] = [|place, _| place % 6, |_, id| id.len() % 7];
     for bit in bits {
         let set = |seed: u64| {
@@ -68,7 +71,7 @@ fn claims_on_every_run_hold_for_many_seeds_and_whatever_is_broken() {
     for scene in scenes::ALL {
         for seed in 0..SEEDS {
             let assume = assumptions(seed);
-            // Dials that offer a choice go through all of it.
+            // Cycle through every option of each choice dial.
             let choice =
                 |dial: &Dial| (format!("{}.{}", scene.id, dial.id), seed as i64 % dial.choices.len() as i64);
             let dials = scene.dials.iter().filter(|dial| dial.unit == Unit::Choice).map(choice).collect();
@@ -82,7 +85,7 @@ fn claims_on_every_run_hold_for_many_seeds_and_whatever_is_broken() {
     }
 }
 
-/// The first claim on every run that this run breaks or leaves open.
+/// Returns the text of the first `Scope::EveryRun` claim that this run violates or leaves undecided.
 fn broken_claim_on_every_run(spec: &RunSpec, engine: &Engine) -> Option<&'static str> {
     let evidence = Evidence::new(engine, spec, true);
     let mut claims = spec.scene.claims.iter().filter(|claim| claim.scope == Scope::EveryRun);
@@ -93,7 +96,8 @@ fn broken_claim_on_every_run(spec: &RunSpec, engine: &Engine) -> Option<&'static
 fn claims_on_every_run_hold_whatever_a_hand_does() {
     let (mut done, mut runs) = (0, 0);
     for scene in scenes::ALL {
-        // So many that the exceptions which two of the claims make are met: without them this fails.
+        // Enough seeds to reach the exceptions that two of the claims allow; without those exceptions this
+        // test fails.
         let seeds = if scene.id == "telemetry" { 4 } else { 6 * SEEDS };
         let mut actions = 0;
         for seed in 0..seeds {
@@ -107,11 +111,11 @@ fn claims_on_every_run_hold_whatever_a_hand_does() {
         done += actions;
         runs += seeds;
     }
-    // In a small scene there is little to do.
+    // Check the average over all scenes, because small ones allow few actions.
     assert!(done > runs * 2, "the hand did {done} things in {runs} runs");
 }
 
-/// A run of the scene in which a hand does at random what a hand can do.
+/// Runs a scene while applying random user actions, such as dropping messages and crashing nodes.
 fn meddled_with(scene: &'static Scene, seed: u64) -> (RunSpec, Engine) {
     let choice = |dial: &Dial| (format!("{}.{}", scene.id, dial.id), seed as i64 % dial.choices.len() as i64);
     let dials = scene.dials.iter().filter(|dial| dial.unit == Unit::Choice).map(choice).collect();
@@ -123,7 +127,7 @@ fn meddled_with(scene: &'static Scene, seed: u64) -> (RunSpec, Engine) {
     let cause = |nth| Cause { from: NodeId(0), to: NodeId(0), nth, copy: 0, hop: 0 };
     while let Ok(turn) = engine.step() {
         let mut draw = chance.draw("act", cause(turn.number));
-        // A short run would be over before a hand that is seldom there.
+        // Always act in the first ten turns, or a short run could end without any action.
         if turn.number > 10 && draw.below(3 + seed % 40) > 0 {
             continue;
         }
@@ -146,14 +150,15 @@ fn meddled_with(scene: &'static Scene, seed: u64) -> (RunSpec, Engine) {
             _ if engine.status(node) == NodeStatus::Paused => Act::Resume(node),
             _ => Act::Restart(node),
         };
-        // What can't be done now is no matter: the hand tries something else next time.
+        // Ignore acts that are not possible in the current state.
         drop(engine.act(&act));
     }
     assert!(engine.ended().is_some_and(Ended::is_over), "{:?}", engine.ended());
     (spec, engine)
 }
 
-/// The scenes about clocks are small enough for a thousand seeds each, with random dials.
+/// Generates a test per scene that tries 1,000 seeds with random dials. The scenes about clocks are small
+/// enough for this.
 macro_rules! thousand_seeds {
     ($($scene:ident)*) => {
         mod hold_for_a_thousand_seeds {
@@ -170,7 +175,7 @@ thousand_seeds!(crossed_letters last_write_wins two_clocks guards clock_sync log
 fn try_a_thousand_seeds(id: &str) {
     let scene = scenes::find(id).expect("a scene");
     for seed in 0..1_000 {
-        // A third of the runs has the scene's own faults, a third all faults, and a third a random set.
+        // A third of the runs use the scene's default faults, a third all faults, and a third a random set.
         let assume = match seed % 3 {
             0 => faults::ALL.iter().map(|it| (it.id.to_owned(), !scene.breaks.contains(&it.id))).collect(),
             1 => assumptions(1),

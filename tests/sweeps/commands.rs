@@ -1,4 +1,4 @@
-//! The built program on every scene, on many seeds and on large files.
+//! Runs the `lightcone` binary on every scene, with many seeds and on large files.
 
 mod claims;
 #[path = "../system/cli/shell.rs"]
@@ -21,12 +21,13 @@ fn every_scene_is_written_for_shiviz_and_read_back() {
         let args = ["run", &scene, "--turns", "300", "--shiviz", &out];
         let answer = lightcone(&args);
         assert_eq!((answer.status, answer.out.as_str()), (0, ""), "{scene}");
-        // A run that is over sooner says so.
+        // A run that ends before turn 300 prints a notice, so read only stdout.
         let run = lightcone(&["run", &scene, "--turns", "300", "--json"]).out;
         let run: Value = serde_json::from_str(&run).expect("it is JSON");
         let report = json(&["import", &out, "--json"]);
         assert_eq!(number(&report, "events"), rows(&run, "events").len() as i64, "{scene}");
-        // Of every event all that its vector counts came before it, but itself.
+        // An event's number of causal predecessors is the sum of its vector clock, minus one for the event
+        // itself.
         let past = |event: &Value| -> i64 {
             event["vector"].as_object().expect("a vector").values().filter_map(Value::as_i64).sum::<i64>() - 1
         };

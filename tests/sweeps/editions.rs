@@ -1,4 +1,4 @@
-//! The linter on the released lessons, which teachers have copied.
+//! Lints the released lessons, which teachers have copied.
 
 use std::collections::BTreeSet;
 
@@ -6,10 +6,10 @@ use lightcone::app::lesson_file;
 use lightcone_course::lesson::Report;
 use lightcone_www::{EDITIONS, LESSONS};
 
-/// The linter runs each step and checks its facts. Warnings are allowed.
+/// The linter runs each lesson step and checks its assertions. Warnings are allowed.
 #[test]
 fn released_lesson_files_run_and_lint_without_errors() {
-    // The system tests lint a file that is still built in.
+    // Skip files that are still built in, because the system tests lint those.
     let mut linted: BTreeSet<&str> = LESSONS.iter().map(|(_, text)| *text).collect();
     let changed = EDITIONS.iter().filter(|(_, text)| linted.insert(text));
     let reports = changed.map(|(file, text)| lesson_file::lint(file, text));

@@ -1,4 +1,4 @@
-//! The editor of figures under random gestures and random edits.
+//! Tests the figure editor with random gestures and edits.
 
 #[path = "../system/editor/figures.rs"]
 mod figures;
@@ -34,7 +34,8 @@ fn random_gestures_on_every_figure_of_the_guide_are_undone_and_redone() {
             {
                 editor.gesture(gesture);
                 editor.diagram().lay_out(&Viewport::new(370.0, 600.0)).draw();
-                // The reader refuses only what an outage or a pause forbids: anything else is a misprinted source.
+                // The parser may only reject an edit because of a crash or a pause. Any other rejection means
+                // that the editor generated invalid source.
                 let caption = editor.caption().0;
                 assert!(
                     !caption.contains("not possible")

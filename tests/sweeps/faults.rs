@@ -1,4 +1,5 @@
-//! The faults on long runs and large networks, against the shares and means that their dials promise.
+//! Statistical tests that faults match the probabilities and means set by their dials, on long runs and large
+//! networks.
 
 mod moves;
 mod queues;

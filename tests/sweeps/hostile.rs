@@ -1,7 +1,8 @@
-//! Random and mutated input at the doors through which strangers reach a run: arguments and links.
+//! Property tests that feed random and mutated data to the untrusted inputs of a run: command-line arguments
+//! and links.
 //!
-//! Whatever comes in is read into something valid or refused in a sentence; nothing panics and nothing runs
-//! away. `fuzz/` lays a longer siege to the same doors.
+//! Every input must either parse to a valid value or be rejected with a one-sentence error, without panicking
+//! or using unbounded resources. `fuzz/` tests the same entry points for longer.
 
 mod plans;
 
@@ -19,7 +20,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::Index;
 
-/// A link of each scene at its start, and one with deeds by hand of every kind.
+/// Two valid links for each scene: one at its start, and one after many kinds of user action.
 static LINKS: LazyLock<Vec<String>> = LazyLock::new(|| {
     let links = |scene: &'static Scene| {
         let mut model = Model::new(scene);
@@ -30,7 +31,8 @@ static LINKS: LazyLock<Vec<String>> = LazyLock::new(|| {
     scenes::ALL.iter().flat_map(|scene| links(scene)).collect()
 });
 
-/// Does what can be done by hand, a step apart. What cannot be done just then is only said.
+/// Applies a wide range of user actions, one per step. An action that is not currently possible only produces
+/// a notice.
 fn deeds(model: &mut Model) {
     let on_messages: [fn(MessageRef) -> Act; 5] =
         [Act::Duplicate, |name| Act::Delay(name, Duration::millis(3)), Act::Deliver, Act::Choose, Act::Drop];
@@ -63,7 +65,7 @@ fn deeds(model: &mut Model) {
     }
 }
 
-/// Words that mean something to the command line, so that random arguments get past its first gate.
+/// Valid command-line tokens, so that random argument lists get past the first stage of parsing.
 static WORDS: LazyLock<Vec<String>> = LazyLock::new(|| {
     let fixed = "list run claims --json --seed --turns --until-idle --assume --dial --seeds --link --help 0 7 -1 \
                  18446744073709551615 0..3 3..0 .. = reliable=true reliable.loss=70000 #v1:";
@@ -77,7 +79,7 @@ static WORDS: LazyLock<Vec<String>> = LazyLock::new(|| {
     words
 });
 
-/// Commands that are carried out as they stand, each in a few turns.
+/// Generates valid `run` commands that each stop after a few turns.
 fn valid_command() -> impl Strategy<Value = Vec<String>> {
     let scene = (0..scenes::ALL.len()).prop_map(|place| scenes::ALL[place]);
     (scene, any::<u64>(), 0..9_u8, any::<[Index; 3]>()).prop_map(|(scene, seed, form, [one, two, value])| {
@@ -100,7 +102,7 @@ fn valid_command() -> impl Strategy<Value = Vec<String>> {
     })
 }
 
-/// A change to something that is given as a list: of words, of characters or of bytes.
+/// A mutation of a list of arguments, characters or bytes.
 #[derive(Clone, Debug)]
 enum Change<T> {
     Remove(Index),
@@ -143,7 +145,7 @@ fn apply<T: Clone>(items: &mut Vec<T>, change: &Change<T>) {
     }
 }
 
-/// An act with whatever numbers a link can hold, many of them at the edges.
+/// Generates an `Act` with arbitrary field values, biased towards boundary values.
 fn hostile_act() -> impl Strategy<Value = Act> {
     let node = prop_oneof![(0..3_u16).boxed(), any::<u16>().boxed()].prop_map(NodeId);
     let edge = prop_oneof![
@@ -199,7 +201,7 @@ fn hostile_act() -> impl Strategy<Value = Act> {
     ]
 }
 
-/// Reads arguments and wants them read or refused in one sentence.
+/// Checks that `args` either parse or are rejected with a single-line error message.
 fn check(args: &[String]) -> Result<(), TestCaseError> {
     let args = std::iter::once("lightcone".to_owned()).chain(args.iter().cloned());
     if let Err(sentence) = cli::check(args) {
@@ -208,14 +210,15 @@ fn check(args: &[String]) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// The bytes of the fields of a link, as they are behind base64, checksum and deflation.
+/// Returns a link's serialised fields by decoding base64, skipping the checksum and decompressing.
 fn open(link: &str) -> Vec<u8> {
     let body = link.strip_prefix("#v2:").expect("it is a link");
     let packed = URL_SAFE_NO_PAD.decode(body).expect("it is a link");
     miniz_oxide::inflate::decompress_to_vec(&packed[4..]).expect("it is a link")
 }
 
-/// The way back, with a checksum that fits, so that hostile fields get past it.
+/// Encodes serialised fields as a link with a valid checksum, so that malformed fields reach the
+/// deserialiser.
 fn close(fields: &[u8]) -> String {
     let deflated = miniz_oxide::deflate::compress_to_vec(fields, 9);
     let mut packed = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC).checksum(&deflated).to_le_bytes().to_vec();
@@ -223,10 +226,11 @@ fn close(fields: &[u8]) -> String {
     format!("#v2:{}", URL_SAFE_NO_PAD.encode(packed))
 }
 
-/// How many turns a link that was read is followed: past all the deeds, and not to the end of every scene.
+/// The number of turns to simulate for a parsed link: enough to apply all its actions, but not to finish
+/// every scene.
 const TURNS: u64 = 40;
 
-/// Reads a link; what is valid can be written, read again, and run.
+/// Parses a link and, if it is valid, checks that it round-trips, runs and renders.
 fn follow(text: &str) -> Result<(), TestCaseError> {
     let link = match Link::parse(text) {
         Ok(link) => link,
@@ -259,7 +263,7 @@ fn follow(text: &str) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// The text is no link, and a sentence says why.
+/// Checks that `text` is rejected as a link with a descriptive error message.
 fn refuse(text: &str) -> Result<(), TestCaseError> {
     let bad = Link::parse(text).err().map(|bad| bad.to_string());
     prop_assert!(bad.is_some_and(|sentence| sentence.len() > 20), "{text:?} is not refused in a sentence");
@@ -298,7 +302,8 @@ proptest! {
         let (mut out, mut err) = (Vec::new(), Vec::new());
         let status = cli::answer(args, &mut out, &mut err);
         let err = String::from_utf8_lossy(&err);
-        // Faults can break the assertion of the sandbox's own program, which `run` reports with status 1.
+        // Faults can violate the assertion in the sandbox's default program, which `run` reports with status
+        // 1.
         prop_assert_eq!(status, u8::from(err.contains(": added twice.")), "{}", err);
         prop_assert!(!out.is_empty());
     }
@@ -360,7 +365,8 @@ proptest! {
         let mut link = Model::new(scene).link();
         link.spec.tape = tape;
         follow(&link.write())?;
-        // A refused action ends a link's run; an action that comes after it must be tried as well.
+        // A rejected action ends a link's run, so run again in lenient mode to exercise the later actions
+        // too.
         let mut engine = Engine::with_tape(Arc::new(link.spec.setup()), link.spec.tape, true);
         while engine.turns() < TURNS && engine.step().is_ok() {}
     }

@@ -1,5 +1,6 @@
-//! Large logs: expressions that would take for ever elsewhere, lines without an end, JSON without a bottom, and whatever
-//! exceeds a limit. Each is read or refused in one sentence, at a cost in proportion to its size.
+//! Tests the importers on pathological input: regexes prone to catastrophic backtracking, very long lines,
+//! deeply nested JSON, and logs that exceed a limit. Each must be parsed or rejected with a one-sentence
+//! error, at a cost proportional to its size.
 
 #[path = "../system/importers/cost.rs"]
 mod cost;
@@ -13,7 +14,7 @@ use lightcone_import::limits::*;
 use cost::{MAX_FACTOR, measured};
 use soundness::{hold, read};
 
-/// Reads a log that is large or nasty, at a cost in proportion to its size.
+/// Imports a log and asserts that the cost is proportional to its size.
 fn read_bounded(log: &str, options: &Options) -> Result<Import, String> {
     cost::bounded(log.len(), || read(log.as_bytes(), options))
 }
@@ -22,7 +23,7 @@ fn parser(parser: &str) -> Options {
     Options { parser: Some(parser.to_owned()), ..Options::default() }
 }
 
-/// Bytes of a long line.
+/// The length of a very long log line, in bytes.
 const LARGE: usize = 1 << 20;
 
 #[test]
@@ -51,7 +52,7 @@ fn a_line_without_an_end_takes_a_moment() {
         let header = format!("(?<host>\\S*) (?<clock>{{.*}})x(?<event>.*)\n\n{line}");
         hold(&read_bounded(&header, &Options::default()));
     }
-    // One good event behind it is still found.
+    // A valid event after the long line is still found.
     let log = format!("{}\na {{\"a\":1}}\nx\n", "z".repeat(LARGE));
     let found = read_bounded(&log, &Options::default()).expect("one event");
     assert_eq!((found.executions[0].trace.len(), found.executions[0].remarks.unread.count), (1, 1));
@@ -87,7 +88,7 @@ fn more_hosts_than_can_be_shown_are_refused() {
 
 #[test]
 fn events_that_hear_of_everything_at_once_take_a_moment() {
-    // Each of many events hears of hundreds that know nothing of each other, of all again and again.
+    // Each listener event directly depends on new, concurrent events from hundreds of hosts.
     let hosts = 300;
     let mut log: String = (0..hosts)
         .flat_map(|host| (1..=6).map(move |own| format!("h{host} {{\"h{host}\":{own}}}\nx\n")))

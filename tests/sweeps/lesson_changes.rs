@@ -1,4 +1,4 @@
-//! The laws of the picture, for the runs that a learner makes of a step by random taps, drags and dials.
+//! Checks the layout invariants of each lesson step after random message losses, delays and dial changes.
 
 use lightcone::app::picture::PictureCache;
 use lightcone::app::{Model, Msg, NetworkMsg};
@@ -8,10 +8,11 @@ use lightcone::scenes::lesson::syllabus;
 use crate::players::learner::{answered, learner, lesson, wait};
 use crate::players::pictures::{DESKTOP, Layout, SIZES, faults, shown, spotlight_faults};
 
-/// How many changes are made to each step's run, one after the other.
+/// The number of successive random changes applied to each lesson step's run.
 const CHANGES: usize = 2;
 
-/// A linear congruential generator. It is seeded by the step's address, so a failure repeats.
+/// A linear congruential generator. It is seeded from the lesson and step IDs, so that failures are
+/// reproducible.
 struct Dice(u64);
 
 impl Dice {
@@ -20,7 +21,7 @@ impl Dice {
         (self.0 >> 33) % bound.max(1)
     }
 
-    /// Loses or delays a message, or sets one of the step's dials.
+    /// Returns a random UI action that drops or delays a message, or sets one of the step's dials.
     fn change(&mut self, model: &Model) -> Option<Msg> {
         let (trace, spec) = (model.trace(), model.spec());
         let controls = model.present_moment().into_iter().flat_map(|it| &it.controls);
@@ -46,7 +47,7 @@ fn broken(model: &mut Model, dice: &mut Dice) -> Vec<String> {
     }
     if model.instrument().is_some() {
         wrong.extend(faults(model));
-        // An earlier turn looks the same from both sides.
+        // Seeking backwards and forwards to the same turn must show the same state.
         let (end, middle) = (model.position().turn, dice.below(model.position().turn));
         let [back, forward] = [end, 0].map(|from| {
             for turn in [from, middle] {

@@ -1,5 +1,5 @@
-//! Tests that run many seeds, long searches or large inputs. They are apart from `system`, so that plain `cargo test` can
-//! leave them out. Most of what `LIGHTCONE_ALL=1` adds is here.
+//! Slow tests that use many seeds, long searches or large inputs. They are separate from `system` so that
+//! plain `cargo test` can skip them. Most of the extra work enabled by `LIGHTCONE_ALL=1` is here.
 
 #![cfg(not(target_arch = "wasm32"))]
 

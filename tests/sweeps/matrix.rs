@@ -1,5 +1,4 @@
-//! The catalogue of the fault matrix: every row is right while nothing is broken, and says something; and each two
-//! assumptions broken together.
+//! Tests the rows of the fault matrix with no faults, with each single fault, and with each pair of faults.
 
 use std::sync::Arc;
 
@@ -50,7 +49,7 @@ fn every_column_breaks_some_row_and_remedies_differ_from_what_they_mend() {
     }
 }
 
-/// Every row meets every two faults together, and each run comes to its own end.
+/// Runs every matrix row with every pair of faults. Each run must go idle or reach its time horizon.
 #[test]
 fn each_two_faults_let_every_row_come_to_its_end() {
     for row in rows() {
@@ -77,8 +76,8 @@ fn each_two_faults_let_every_row_come_to_its_end() {
     }
 }
 
-/// A remedy against some faults is none against others, but two of those together do not undo it: what does is a
-/// forger, where nothing is sealed.
+/// These mitigations do not cover every fault, but no pair of faults defeats them unless it lets an attacker
+/// forge unauthenticated messages.
 #[test]
 fn remedies_keep_what_they_promise_under_each_two_faults() {
     let promised = ["keys", "calls-careful", "condition", "versions", "lamport-order"];

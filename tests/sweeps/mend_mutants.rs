@@ -1,4 +1,4 @@
-//! The mutants of each lesson's own fix that still earn the point. They are graded only with `LIGHTCONE_ALL=1`.
+//! Mutation tests of each lesson's reference fix. They run only with `LIGHTCONE_ALL=1`.
 
 use lightcone::app::hand_in::Outcome;
 

@@ -1,4 +1,5 @@
-//! The grades of all right and wrong answers to the course's mend goals, and the fixed search that they depend on.
+//! Grades sample answers to the course's "fix the program" goals, and pins the search that grading depends
+//! on.
 
 #[path = "../system/lesson_programs/answers.rs"]
 pub mod answers;
@@ -21,9 +22,10 @@ use crate::players::learner::lesson;
 use answers::Answers;
 use hand_ins::{book, edited, evidence, goal};
 
-/// The grade of each text for a step. One book grades them all, so that the lesson's own mend is searched once at most.
+/// Grades each program in `texts` as an answer to `step`. They share a gradebook, so that the reference fix
+/// is searched at most once.
 pub fn grades(lesson: &StagedLesson, step: &str, texts: &[String]) -> Vec<Outcome> {
-    // Most goals have the same search in each edition.
+    // Cache the results, because most goals use the same search in every edition.
     static PASSES: Memo<bool> = Memo::new();
     let goal = goal(lesson, step);
     let solution = goal.own_mend().expect("a fix");
@@ -73,7 +75,8 @@ fn a_fix_that_fails_only_on_more_nodes_keeps_its_point() {
     }
 }
 
-/// Points depend on these runs. If this fails, give the search that needs the change a mixture or a budget of its own.
+/// Learners' grades depend on these exact runs. If this test fails, give the search that needs the change its
+/// own fault mix or budget.
 #[test]
 fn the_search_makes_the_same_runs_for_good() {
     const PINGS: &str = "

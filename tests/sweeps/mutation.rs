@@ -1,12 +1,14 @@
-//! Measures a judge: makes small changes to a right program, and holds those that still pass against a golden list.
+//! Mutation testing for judges: makes small changes to a correct program, and compares the surviving mutants
+//! with a golden list.
 //!
-//! The operators work on lines, and expect blanks around binary operators. Mutants that do not compile are left out.
+//! The mutation operators work line by line and expect spaces around binary operators. Mutants that do not
+//! compile are skipped.
 
 use std::ops::Range;
 
 use lightcone::scenes::sandbox;
 
-/// Comparisons, signs and their like, each with what replaces it.
+/// The operators and method calls to mutate, each with its possible replacements.
 const FLIPS: [(&str, &[&str]); 19] = [
     (" == ", &[" != ", " <= ", " >= "]),
     (" != ", &[" == "]),
@@ -29,18 +31,18 @@ const FLIPS: [(&str, &[&str]); 19] = [
     (".send_others", &[".send_all"]),
 ];
 
-/// How the reason of a survivor begins.
+/// The allowed prefixes of a line that explains why a mutant survives.
 const REASONS: [&str; 3] = ["equivalent: ", "still correct: ", "known miss: "];
 
 pub struct Mutant {
-    /// The change, as the golden list names it.
+    /// The description of the mutation, as it appears in the golden list.
     pub name: String,
-    /// The changed line, counted from 1; `None` if the mutant forgets something on its disk.
+    /// The one-based number of the mutated line, or `None` if the mutant resets persisted state instead.
     pub line: Option<usize>,
     pub program: String,
 }
 
-/// The mutants of a program within the lines for which `is_target` holds.
+/// Generates mutants of `program` from the lines that satisfy `is_target`.
 pub fn mutants(program: &str, is_target: impl Fn(&str) -> bool) -> Vec<Mutant> {
     let (mut all, mut start) = (Vec::new(), 0);
     for (number, line) in (1..).zip(program.split_inclusive('\n')) {
@@ -75,7 +77,8 @@ fn replaced(code: &str, range: Range<usize>, new: &str) -> String {
     [&code[..range.start], new, &code[range.end..]].concat()
 }
 
-/// A line with one operator flipped, one constant changed or one condition dropped; empty for a dropped statement.
+/// Returns the mutations of a line of code, each with one operator, constant or condition replaced. An empty
+/// string means that the statement is deleted.
 fn variants(code: &str) -> Vec<String> {
     let mut all = Vec::new();
     for (old, flips) in FLIPS {
@@ -101,7 +104,7 @@ fn variants(code: &str) -> Vec<String> {
     all
 }
 
-/// The program that resets `self.PATH` at each start.
+/// Returns a mutant that resets `self.{path}` on every start, as if that field were not persisted.
 fn off_disk(program: &str, name: &str, path: &str) -> Option<Mutant> {
     let start = program.find("fn start(")?;
     let body = start + program[start..].find('{')? + 1;
@@ -109,7 +112,8 @@ fn off_disk(program: &str, name: &str, path: &str) -> Option<Mutant> {
     Some(Mutant { name: format!("{name} off the disk"), line: None, program })
 }
 
-/// Compares a report with a golden list, in which each survivor's line, `  - NAME`, is followed by a line with its reason.
+/// Asserts that `report` matches the golden list, and that the list follows each surviving mutant (`- NAME`)
+/// with a line that explains it.
 pub fn assert_explained(report: &str, golden: &str) {
     let is_reason = |line: &str| REASONS.iter().any(|reason| line.trim_start().starts_with(reason));
     let listed: Vec<&str> = golden.lines().filter(|line| !is_reason(line)).collect();
@@ -119,7 +123,7 @@ pub fn assert_explained(report: &str, golden: &str) {
     }
 }
 
-/// The lines of a report on one program: how many mutants the judge rejects, and those that it passes.
+/// Judges the mutants, and returns a report with the number rejected and the name of each survivor.
 pub fn report(title: &str, mutants: &[Mutant], passes: impl Fn(&str) -> bool) -> String {
     let survivors = mutants.iter().filter(|mutant| passes(&mutant.program));
     let lines: Vec<String> = survivors.map(|mutant| format!("  - {}\n", mutant.name)).collect();

@@ -1,5 +1,5 @@
-//! The kinds of mistake that the scripted stress runs are for, each in several programs. The scripted runs alone must find each,
-//! with several seeds, and the program without the mistake must survive them.
+//! Tests the classes of bug that the scripted stress runs target, each in several programs. The scripted runs
+//! alone must catch each bug with several seeds, and the program without the bug must pass them.
 
 use lightcone::base::Seed;
 use lightcone::scenes::RunSpec;
@@ -19,7 +19,7 @@ const FAST_READ: &str = include_str!("register/right-fast-read.txt");
 const RAFT: &str = include_str!("../../challenges/cas/right.txt");
 const PAXOS: &str = include_str!("cas/right-caspaxos.txt");
 
-/// What the first failing one of the scripted runs breaks.
+/// Returns the kind of violation in the first scripted stress run that fails, or `None` if all pass.
 fn breach(base: &RunSpec, seed: u64) -> Option<BreachKind> {
     let mut base = base.clone();
     base.seed = Seed(seed);
@@ -27,7 +27,8 @@ fn breach(base: &RunSpec, seed: u64) -> Option<BreachKind> {
     scripted.find_map(|run| challenge::judge(&finish(&run))).map(|breach| breach.kind)
 }
 
-/// Asserts that the program which is made of `right` survives, and that each one made of `wrong` gives a wrong answer.
+/// Asserts that `program(right)` passes the scripted runs, and that the program built from each snippet in
+/// `wrong` gives a wrong answer.
 fn assert_told_apart(program: impl Fn(&str) -> RunSpec, right: &str, wrong: &[&str]) {
     for seed in 1..=3 {
         assert_eq!(breach(&program(right), seed), None, "{right}, seed {seed}");
@@ -232,7 +233,7 @@ fn a_reply_is_matched_by_its_value() {
     assert_told_apart(program, "job.best == stamped", &["job.best.2 == stamped.2"]);
 }
 
-/// This run has no script, and no fault.
+/// The run that catches this bug has neither a script nor faults.
 #[test]
 fn a_swap_is_dropped_as_a_copy_of_an_equal_one() {
     let is_copy = "line.1.is_some_and(|(old, asked)| {

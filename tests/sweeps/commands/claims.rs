@@ -1,10 +1,11 @@
-//! Claims counted over a batch of runs.
+//! Tests the `claims` command, which counts verdicts over a batch of runs.
 
 use serde_json::Value;
 
 use super::shell::{has_fields, json, lightcone, number, rows, scenes, word};
 
-/// The counts of a scene's claims over a number of seeds, held against what is promised about them.
+/// Runs a `claims` command, checks that its counts, verdicts and exit status are consistent, and returns its
+/// JSON report.
 fn counted(args: &[&str], runs: i64) -> Value {
     let answer = lightcone(args);
     let report: Value = serde_json::from_str(&answer.out).expect("it is JSON");
@@ -20,7 +21,7 @@ fn counted(args: &[&str], runs: i64) -> Value {
             let holds = if broken > 0 { Some(false) } else { (undecided == 0).then_some(true) };
             assert_eq!(claim["holds"], serde_json::json!(holds), "{claim}");
         }
-        // A rate says nothing about a single run, and what is not judged has not failed.
+        // A rate claim is not evaluated on a single run, so it does not count as a failure there.
         let is_judged = word(claim, "scope") != "rate" || runs > 1;
         assert!(is_judged || claim["holds"].is_null(), "{claim}");
         failed += usize::from(is_judged && claim["holds"] != true);
@@ -62,7 +63,7 @@ fn claims_are_counted_on_the_scene_s_own_run() {
 fn a_range_of_seeds_leaves_out_its_end() {
     let report = counted(&["claims", "crossed-letters", "--seeds", "3..9"], 6);
     assert_eq!(report["seeds"], serde_json::json!(["3", "9"]));
-    // The first seed at which a claim breaks is the first of the runs that break it.
+    // `first_broken_seed` must be the lowest seed that violates the claim when run on its own.
     let args = |seeds| ["claims", "last-write-wins", "--seeds", seeds];
     let whole = counted(&args("0..6"), 6);
     let alone: Vec<Value> =

@@ -1,4 +1,4 @@
-//! Random edits of a source, held against the same edits of plain lists.
+//! Model-based test that applies random edits to both a figure's source and a simple reference model.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,7 +7,7 @@ use lightcone_formats::notation::source::{Arm, Document, Edit, End, Slot};
 
 use super::figures::{Dice, document};
 
-/// Texts that need quotes somewhere, or look like the notation's own words.
+/// Names and labels that need quoting in some positions, or that look like keywords of the figure notation.
 const TEXTS: [&str; 14] =
     ["a", "P", "x y", "wait", "1.", "a & b", "# no", "é[1]", "a->b", "cut", "m1", "lanes", "as", "<b>: 2"];
 
@@ -16,15 +16,15 @@ fn event(document: &Document, name: &str) -> usize {
     trace.events().position(|event| lettered::name(trace, event) == name).expect(name)
 }
 
-/// Everything by name.
+/// A reference model of a figure, in which lanes and events are identified by name.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Model {
     lanes: Vec<String>,
-    /// The lane and instant of each event.
+    /// The lane and time slot of each event, keyed by event name.
     events: BTreeMap<String, (String, u32)>,
-    /// The send of each receive.
+    /// A map from each receive event to its send event.
     senders: BTreeMap<String, String>,
-    /// Sends, and the lanes that they don't reach.
+    /// Lost messages, as `(send event, destination lane)` pairs.
     losses: BTreeSet<(String, String)>,
 }
 
@@ -76,7 +76,8 @@ impl Model {
         self.losses = self.losses.iter().map(|(send, to)| (event(send), lane(to))).collect();
     }
 
-    /// Makes a random change, even an impossible one, and returns it as an edit of the document.
+    /// Applies a random, possibly invalid change to the model, and returns the equivalent `Edit` of
+    /// `document`.
     fn change(&mut self, dice: &mut Dice, document: &Document) -> Option<Edit> {
         let slot = Slot { lane: dice.below(self.lanes.len()), instant: dice.below(12) as u32 };
         let (lane, text) = (self.lanes[slot.lane].clone(), TEXTS[dice.below(TEXTS.len())].to_owned());
@@ -145,7 +146,7 @@ impl Model {
     }
 }
 
-/// Whether each event is inside the first cut, by name and place.
+/// Returns whether each event is inside the figure's first cut, keyed by `(name, lane, time)`.
 fn inside(document: &Document) -> BTreeMap<(String, String, u64), bool> {
     let trace = &document.figure().trace;
     let entry = |event| {

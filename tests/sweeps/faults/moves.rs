@@ -1,4 +1,4 @@
-//! The moves that `topology` lets in: who moves, and who still has the old address.
+//! Tests node mobility in the `topology` fault: which nodes move, and which keep a stale address.
 
 use lightcone::base::{Duration, NodeId};
 use lightcone::sim::{Context, Engine, FaultSetting, Incoming, Program, Setup, TimerId, Topology};
@@ -12,12 +12,13 @@ fn only(dials: &[(&str, i64)]) -> Vec<FaultSetting> {
     faults_with(&["topology"], dials)
 }
 
-/// One node says something to another at every tick, and somebody looks an address up before so many ticks, or never.
+/// A test program in which `speaker` messages `listener` on every tick. One node looks up an address every
+/// `every_nth` ticks, or never if that is 0.
 #[derive(Clone, Debug, Serialize)]
 struct Careful {
     speaker: NodeId,
     listener: NodeId,
-    /// Who looks up, and whose address.
+    /// The node that performs the lookup, and the node whose address it looks up.
     look_up: (NodeId, NodeId),
     every_nth: u32,
     said: u32,
@@ -84,10 +85,11 @@ fn who_looks_an_address_up_by_itself_has_the_one_of_that_instant() {
             assert_eq!(lost, never, "{who}: another's record, or by another, is of no use: {look_up:?}");
         }
         let now_and_then = stale(me, other, (me, other), 50);
-        // Out of date from a move to the next look-up, and right from there on.
+        // The address is stale from a move until the next lookup.
         assert!(now_and_then.chunks(50).all(<[bool]>::is_sorted), "{who}");
         let spells = now_and_then.chunks(50).filter(|life| life[49]).count();
-        // Whether a node moves within the 490 ms between a look-up and the last word before the next one.
+        // Expect the probability of a move in the 490 ms between a lookup and the last message before the
+        // next one.
         assert_share(spells, now_and_then.len() / 50, 1.0 - libm::exp(-0.49), "look-ups that were outlived");
     }
 }
@@ -103,7 +105,7 @@ fn only_the_share_of_movers_moves() {
     let star = Topology::star(200, Duration::millis(1));
     let mut engine = Engine::new(std::sync::Arc::new(beacon(star, Duration::secs(3), 2, only(&dials))));
     finish(&mut engine);
-    // The hub is node 0. If it moves, every line is new.
+    // Node 0 is the hub. If it moved, every link would change.
     let moved = |link: &&lightcone::sim::Link| link.from == A && link.delay != Duration::millis(1);
     let links = engine.topology().links.iter().filter(moved).count();
     assert_share(links, 199, 0.3, "nodes that moved");

@@ -1,4 +1,4 @@
-//! The queues of `bandwidth` and `transport-cost` against the law of Pollaczek and Khinchine.
+//! Checks the queues of the `bandwidth` and `transport-cost` faults against the Pollaczek–Khinchine formula.
 
 use lightcone::base::Duration;
 use lightcone::sim::Topology;
@@ -6,16 +6,17 @@ use lightcone::sim::Topology;
 use super::talker::{Lengths, Talker, mean_of_runs, signed, talk};
 use crate::players::{B, faults_with, run};
 
-/// The mean wait of a frame in microseconds, and how far a mean of so many runs may be off.
+/// Returns the mean queueing delay of a frame over several runs, and its statistical tolerance, both in
+/// microseconds.
 fn mean_wait(every: Duration, lengths: Lengths) -> (f64, f64) {
     const RUNS: u64 = 16;
-    // The first of each run meet a queue that is still filling.
+    // Skip the first frames of each run, while the queue is still warming up.
     const SKIPPED: usize = 1_500;
     let means: Vec<f64> = (0..RUNS)
         .map(|seed| {
             let long = every.times(5_000).expect("a few seconds");
             let talker = Talker { every, lengths, to: B, first: Vec::new(), heard: Vec::new() };
-            // A byte takes a microsecond, and the queue has room for whatever comes.
+            // Each byte takes one microsecond, and the queue is large enough never to overflow.
             let dials = [("bandwidth.capacity", 8_000_000), ("bandwidth.queue", 100_000_000)];
             let faults = faults_with(&["bandwidth"], &dials);
             let engine = run(talk(talker, Topology::mesh(2, Duration::ZERO), long, seed, faults));
@@ -34,7 +35,8 @@ fn waiting_times_are_those_of_pollaczek_and_khinchine() {
     const FRAME: u64 = 400;
     for load in [0.5, 0.7, 0.85] {
         let every = Duration((FRAME as f64 * 1_000.0 / load) as u64);
-        // λ E(S²) / 2 (1 − ρ), where E(S²) is the mean's square, and twice that if lengths are exponential.
+        // The mean wait is λ E(S²) / (2 (1 − ρ)). E(S²) is the squared mean for fixed lengths, and twice that
+        // for exponential ones.
         let fixed = FRAME as f64 * load / (2.0 * (1.0 - load));
         for (lengths, expected, law) in
             [(Lengths::Fixed(FRAME), fixed, "M/D/1"), (Lengths::Exponential(FRAME), 2.0 * fixed, "M/M/1")]

@@ -1,4 +1,5 @@
-//! Planned faults with whatever a link can hold: huge or reversed times, unknown nodes, and unknown kinds of message or fault.
+//! Tests links with malformed planned faults: huge or reversed times, unknown nodes, and unknown kinds of
+//! message or fault.
 
 use lightcone::app::{Link, Model, Msg, export, screen};
 use lightcone::base::{Duration, NodeId, TrueTime};
@@ -11,10 +12,10 @@ use proptest::sample::Index;
 
 use super::{close, follow, open, refuse};
 
-/// The longest time that a plan may name: 50 days.
+/// The maximum time allowed in a planned fault, in nanoseconds (50 days).
 const MOST: u64 = 50 * 24 * 60 * 60 * 1_000_000_000;
 
-/// Most are accepted, since a refused one ends the run.
+/// Generates a planned fault. Most are valid, because an invalid one ends the run.
 fn plan() -> impl Strategy<Value = Planned> {
     let node = prop_oneof![20 => 0..2_u16, 2 => 2..6_u16, 1 => Just(u16::MAX)].prop_map(NodeId);
     let nanos = prop_oneof![
@@ -52,7 +53,7 @@ fn plan() -> impl Strategy<Value = Planned> {
     })
 }
 
-/// Whether a plan names only nodes and links that exist, and only times that may be named.
+/// Returns whether a planned fault refers only to existing nodes and links, and has valid times.
 fn is_possible(Planned { from, until, fault }: &Planned, engine: &Engine) -> bool {
     let exists = |node: NodeId| node.index() < engine.trace().nodes();
     let is_linked = |from, to| engine.topology().link_between(from, to).is_some();
@@ -111,7 +112,7 @@ fn a_link_with_an_unknown_kind_of_fault_is_refused() {
         let plan = Planned { from: TrueTime(0), until: TrueTime(1), fault };
         open(&link(&sandbox::SCENE, vec![plan], 0))
     };
-    // The two differ in the number of their kind alone.
+    // The two encodings differ only in the enum discriminant.
     let mut one = fields(Disruption::Ambush { after: Duration(1) });
     let other = fields(Disruption::Stragglers { most: Duration(1) });
     let place = one.iter().zip(&other).position(|(one, other)| one != other).expect("they differ");
