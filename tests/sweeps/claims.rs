@@ -40,7 +40,7 @@ fn covers_all_pairs(sets: &[Assumptions]) -> bool {
 }
 
 #[test]
-fn the_seeds_switch_every_pair_of_faults_in_all_four_ways() {
+fn seeds_cover_all_pairwise_fault_combinations() {
     assert!(covers_all_pairs(&(0..SEEDS).map(assumptions).collect::<Vec<_>>()));
     let mixed = (0..1_000).filter(|seed| seed % 3 == 2).map(assumptions);
     assert!(covers_all_pairs(&mixed.chain([0, 1].map(assumptions)).collect::<Vec<_>>()));
@@ -67,7 +67,7 @@ fn finish(spec: RunSpec) -> (RunSpec, Engine) {
 }
 
 #[test]
-fn claims_on_every_run_hold_for_many_seeds_and_whatever_is_broken() {
+fn invariants_hold_across_seeds_and_fault_combinations() {
     for scene in scenes::ALL {
         for seed in 0..SEEDS {
             let assume = assumptions(seed);
@@ -93,7 +93,7 @@ fn broken_claim_on_every_run(spec: &RunSpec, engine: &Engine) -> Option<&'static
 }
 
 #[test]
-fn claims_on_every_run_hold_whatever_a_hand_does() {
+fn invariants_hold_under_random_user_actions() {
     let (mut done, mut runs) = (0, 0);
     for scene in scenes::ALL {
         // Enough seeds to reach the exceptions that two of the claims allow; without those exceptions this
@@ -193,7 +193,7 @@ fn try_a_thousand_seeds(id: &str) {
 }
 
 #[test]
-fn where_messages_overtake_each_other_some_sums_are_wrong() {
+fn message_reordering_makes_some_audit_totals_wrong() {
     const RUNS: u64 = 1_000;
     let sum = |seed| {
         let settings = Settings {

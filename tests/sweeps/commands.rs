@@ -15,7 +15,7 @@ fn file(name: &str, text: &str) -> String {
 }
 
 #[test]
-fn every_scene_is_written_for_shiviz_and_read_back() {
+fn every_scene_round_trips_through_shiviz_format() {
     for scene in scenes() {
         let out = file(&format!("{scene}.shiviz"), "");
         let args = ["run", &scene, "--turns", "300", "--shiviz", &out];
@@ -42,7 +42,7 @@ fn every_scene_is_written_for_shiviz_and_read_back() {
 }
 
 #[test]
-fn a_figure_goes_into_a_file_and_stands_alone() {
+fn svg_export_is_self_contained_and_reproducible() {
     let folder = std::env::temp_dir().join(format!("lightcone-figures-{}", std::process::id()));
     std::fs::create_dir_all(&folder).expect("the folder for temporary files can be written to");
     for scene in scenes() {
@@ -68,7 +68,7 @@ fn a_figure_goes_into_a_file_and_stands_alone() {
 }
 
 #[test]
-fn a_sweep_names_a_seed_whose_run_fails_at_its_line() {
+fn sweep_failure_count_matches_individual_runs() {
     let late = ["--program", "examples/lock.txt", "--dial", "latency.jitter=400000000"];
     let sweep = json(&[&["sweep", "--seeds", "0..60", "--json"], &late[..]].concat());
     let broken = number(&rows(&sweep, "claims")[0], "broken");
@@ -80,7 +80,7 @@ fn a_sweep_names_a_seed_whose_run_fails_at_its_line() {
 }
 
 #[test]
-fn a_history_beyond_a_limit_is_refused_with_that_limit() {
+fn oversized_history_error_names_the_limit() {
     let long = format!("0 :invoke :write \"{}\"\n", "x".repeat(1 << 20)).repeat(65);
     let wide = format!("0 :invoke :write [{}]\n", "1 ".repeat(900_000)).repeat(6);
     for (history, limit) in [

@@ -10,7 +10,7 @@ use lightcone_diagram::lettered::{Gesture, Position, Viewport};
 use figures::{Dice, guide};
 
 #[test]
-fn random_gestures_on_every_figure_of_the_guide_are_undone_and_redone() {
+fn random_gestures_can_be_undone_and_redone() {
     for (seed, source) in (0..).zip(guide().repeat(4)) {
         let (mut dice, mut editor) = (Dice::new(seed), Editor::new(source, Stamps::Vector));
         for _ in 0..120 {

@@ -12,7 +12,7 @@ use lightcone::sim::{Role, Topology};
 use crate::players::{assert_share, faults_with, gossip, run};
 
 #[test]
-fn slow_processors_take_their_time_for_each_input_and_satellites_are_slow() {
+fn satellites_and_the_configured_fraction_of_nodes_have_slow_processors() {
     const SATELLITES: u16 = 30;
     let dials = [
         ("homogeneous.narrow", 0),

@@ -271,7 +271,7 @@ fn refuse(text: &str) -> Result<(), TestCaseError> {
 }
 
 #[test]
-fn links_with_deeds_are_valid_as_they_stand() {
+fn unmutated_sample_links_round_trip() {
     for link in LINKS.iter() {
         assert_eq!(close(&open(link)), *link, "the tests know how a link is packed");
         assert!(refuse(link).is_err(), "a link does not pass for random text");
@@ -287,17 +287,17 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn random_text_is_no_argument_that_harms(args in vec("\\PC{0,12}", 0..6)) {
+    fn random_arguments_parse_or_fail_cleanly(args in vec("\\PC{0,12}", 0..6)) {
         check(&args)?;
     }
 
     #[test]
-    fn shuffled_words_are_read_or_refused(places in vec(any::<Index>(), 0..9)) {
+    fn shuffled_tokens_parse_or_fail_cleanly(places in vec(any::<Index>(), 0..9)) {
         check(&places.iter().map(|place| place.get(&WORDS).clone()).collect::<Vec<_>>())?;
     }
 
     #[test]
-    fn valid_commands_are_carried_out(args in valid_command()) {
+    fn valid_commands_run_and_produce_output(args in valid_command()) {
         let args = std::iter::once("lightcone".to_owned()).chain(args);
         let (mut out, mut err) = (Vec::new(), Vec::new());
         let status = cli::answer(args, &mut out, &mut err);
@@ -309,7 +309,7 @@ proptest! {
     }
 
     #[test]
-    fn commands_with_a_word_amiss_are_read_or_refused(
+    fn mutated_argument_lists_parse_or_fail_cleanly(
         args in valid_command(),
         changes in vec(change(any::<Index>()), 1..4),
     ) {
@@ -328,7 +328,7 @@ proptest! {
     }
 
     #[test]
-    fn words_with_a_letter_amiss_are_read_or_refused(
+    fn arguments_with_mutated_characters_parse_or_fail_cleanly(
         args in valid_command(),
         word in any::<Index>(),
         changes in vec(change(any::<char>()), 1..4),
@@ -342,7 +342,7 @@ proptest! {
     }
 
     #[test]
-    fn random_text_is_no_link(text in "\\PC{0,40}", bytes in vec(any::<u8>(), 0..200)) {
+    fn random_text_is_rejected_as_a_link(text in "\\PC{0,40}", bytes in vec(any::<u8>(), 0..200)) {
         refuse(&text)?;
         for prefix in ["#v1:", "#v2:", "#v3:"] {
             refuse(&format!("{prefix}{text}"))?;
@@ -351,7 +351,7 @@ proptest! {
     }
 
     #[test]
-    fn hostile_tapes_are_refused_or_run(
+    fn links_with_arbitrary_actions_run_or_fail_cleanly(
         scene in any::<Index>(),
         acts in vec((0..3_u64, hostile_act()), 1..12),
     ) {
@@ -372,19 +372,19 @@ proptest! {
     }
 
     #[test]
-    fn random_fields_are_no_link(fields in vec(any::<u8>(), 0..200)) {
+    fn links_with_random_payloads_run_or_fail_cleanly(fields in vec(any::<u8>(), 0..200)) {
         follow(&close(&fields))?;
     }
 
     #[test]
-    fn links_with_a_letter_amiss_are_refused_or_run(link in any::<Index>(), changes in vec(change(any::<char>()), 1..4)) {
+    fn links_with_mutated_characters_run_or_fail_cleanly(link in any::<Index>(), changes in vec(change(any::<char>()), 1..4)) {
         let mut letters: Vec<char> = link.get(&LINKS).chars().collect();
         changes.iter().for_each(|change| apply(&mut letters, change));
         follow(&letters.into_iter().collect::<String>())?;
     }
 
     #[test]
-    fn links_with_a_field_amiss_are_refused_or_run(link in any::<Index>(), changes in vec(change(any::<u8>()), 1..4)) {
+    fn links_with_mutated_fields_run_or_fail_cleanly(link in any::<Index>(), changes in vec(change(any::<u8>()), 1..4)) {
         let mut fields = open(link.get::<String>(&LINKS));
         changes.iter().for_each(|change| apply(&mut fields, change));
         follow(&close(&fields))?;
@@ -392,7 +392,7 @@ proptest! {
 }
 
 #[test]
-fn what_a_hand_does_stays_within_what_is_exported() {
+fn delays_and_clock_changes_are_limited_to_the_exportable_range() {
     let most = Duration::secs(50 * 24 * 60 * 60);
     let mut model = Model::new(scenes::find("crossed-letters").expect("the smallest scene"));
     while model.engine().in_flight().is_empty() {
@@ -419,7 +419,7 @@ fn what_a_hand_does_stays_within_what_is_exported() {
 }
 
 #[test]
-fn a_link_that_inflates_without_end_is_refused() {
+fn decompression_bomb_link_is_rejected() {
     let fields = vec![0; 64 << 20];
     let link = close(&fields);
     assert!(link.len() < 100_000, "64 MiB in {} characters", link.len());

@@ -27,7 +27,7 @@ fn parser(parser: &str) -> Options {
 const LARGE: usize = 1 << 20;
 
 #[test]
-fn expressions_that_would_take_for_ever_take_a_moment() {
+fn pathological_regexes_have_linear_cost() {
     let log = format!("{}!\n", "a".repeat(3_000_000));
     for catastrophe in [
         "(?<host>(a+)+) (?<clock>{.*})(?<event>)",
@@ -43,7 +43,7 @@ fn expressions_that_would_take_for_ever_take_a_moment() {
 }
 
 #[test]
-fn a_line_without_an_end_takes_a_moment() {
+fn very_long_lines_have_linear_cost() {
     for part in
         ["a", " {", "{\"a\":1,", "\"", "\\", "[", "{\"a\":", "a {\"a\":1} ", "State 1: <", "/\\ x = (", "1 "]
     {
@@ -59,7 +59,7 @@ fn a_line_without_an_end_takes_a_moment() {
 }
 
 #[test]
-fn json_without_a_bottom_takes_a_moment() {
+fn deeply_nested_json_has_linear_cost() {
     let deep = 1_000_000;
     let (open, close) = ("[".repeat(deep), "]".repeat(deep));
     let objects = "{\"a\":".repeat(deep);
@@ -78,7 +78,7 @@ fn json_without_a_bottom_takes_a_moment() {
 }
 
 #[test]
-fn more_hosts_than_can_be_shown_are_refused() {
+fn log_with_too_many_hosts_is_rejected() {
     let hosts: String = (0..3_000).map(|host| format!("h{host} {{\"h{host}\":1}}\nx\n")).collect();
     assert!(read_bounded(&hosts, &Options::default()).is_err_and(|bad| bad.contains("2048 hosts")));
     let entries: Vec<String> = (0..3_000).map(|host| format!("\"h{host}\":1")).collect();
@@ -87,7 +87,7 @@ fn more_hosts_than_can_be_shown_are_refused() {
 }
 
 #[test]
-fn events_that_hear_of_everything_at_once_take_a_moment() {
+fn events_with_many_direct_causes_have_linear_cost() {
     // Each listener event directly depends on new, concurrent events from hundreds of hosts.
     let hosts = 300;
     let mut log: String = (0..hosts)
@@ -105,7 +105,7 @@ fn events_that_hear_of_everything_at_once_take_a_moment() {
 }
 
 #[test]
-fn errors_without_end_are_counted() {
+fn errors_beyond_the_cap_are_only_counted() {
     let many = 30_000;
     let log: String = (0..=many).map(|_| "a {\"a\":1}\nx\n").collect();
     let found = read_bounded(&log, &Options::default()).expect("it is a log");
@@ -119,7 +119,7 @@ fn errors_without_end_are_counted() {
 }
 
 #[test]
-fn a_reader_that_starts_again_at_every_event_costs_too_much() {
+fn cost_check_detects_a_quadratic_parser() {
     let log: String = (1..=400).map(|nth| format!("a {{\"a\":{nth}}}\nx\n")).collect();
     let quadratic = || {
         log.match_indices("x\n").for_each(|(at, end)| {
@@ -131,7 +131,7 @@ fn a_reader_that_starts_again_at_every_event_costs_too_much() {
 }
 
 #[test]
-fn a_log_beyond_a_limit_is_refused_with_that_limit() {
+fn oversized_log_error_names_the_limit() {
     let runs = |count: usize| {
         (0..count)
             .map(|run| format!("{{\"host\":\"a\",\"clock\":{{\"a\":1}},\"run\":{run}}}\n"))

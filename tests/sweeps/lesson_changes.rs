@@ -63,7 +63,7 @@ fn broken(model: &mut Model, dice: &mut Dice) -> Vec<String> {
 }
 
 #[test]
-fn random_runs_of_each_step_keep_the_laws_of_labels_and_instruments() {
+fn labels_and_instruments_stay_valid_after_random_changes() {
     let (mut failed, mut runs) = (Vec::new(), 0);
     for topic in syllabus::topics() {
         let (staged, mut model) = (lesson(topic.id), learner(topic.id));

@@ -13,7 +13,7 @@ fn rows() -> Vec<Row> {
 }
 
 #[test]
-fn every_row_keeps_its_claim_while_nothing_is_broken() {
+fn every_row_satisfies_its_claim_without_faults() {
     for row in rows() {
         let spec = row.spec(&[]).expect("settings that fit");
         let mut sweep = Sweep::of_claim(spec, row.claim, row.until);
@@ -23,7 +23,7 @@ fn every_row_keeps_its_claim_while_nothing_is_broken() {
 }
 
 #[test]
-fn every_column_breaks_some_row_and_remedies_differ_from_what_they_mend() {
+fn every_fault_breaks_some_row_and_mitigations_beat_naive_versions() {
     let matrix = Matrix { rows: rows(), columns: Column::singles(), seeds: 0..12 };
     let (mut figures, mut worker) = (Figures::new(&matrix), Worker::default());
     for chunk in matrix.chunks() {
@@ -51,7 +51,7 @@ fn every_column_breaks_some_row_and_remedies_differ_from_what_they_mend() {
 
 /// Runs every matrix row with every pair of faults. Each run must go idle or reach its time horizon.
 #[test]
-fn each_two_faults_let_every_row_come_to_its_end() {
+fn every_row_terminates_under_every_pair_of_faults() {
     for row in rows() {
         for (nth, pair) in Column::pairs().iter().enumerate() {
             let mut spec = row.spec(&pair.faults).expect("settings that fit");
@@ -79,7 +79,7 @@ fn each_two_faults_let_every_row_come_to_its_end() {
 /// These mitigations do not cover every fault, but no pair of faults defeats them unless it lets an attacker
 /// forge unauthenticated messages.
 #[test]
-fn remedies_keep_what_they_promise_under_each_two_faults() {
+fn mitigations_survive_every_fault_pair_except_forgery() {
     let promised = ["keys", "calls-careful", "condition", "versions", "lamport-order"];
     let rows: Vec<Row> = rows().into_iter().filter(|row| promised.contains(&row.id.as_str())).collect();
     assert_eq!(rows.len(), promised.len());

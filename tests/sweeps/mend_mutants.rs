@@ -8,7 +8,7 @@ use crate::mutation;
 use crate::players::learner::lesson;
 
 #[test]
-fn each_mutant_of_a_fix_that_earns_the_point_has_its_reason() {
+fn every_surviving_mutant_of_a_fix_is_explained() {
     if !crate::size::is_all() {
         return;
     }

@@ -55,7 +55,7 @@ fn right_answers_earn_the_point_and_wrong_ones_do_not() {
 }
 
 #[test]
-fn the_set_ups_also_judge_an_earlier_edition() {
+fn answers_get_the_same_grades_in_an_earlier_edition() {
     let lessons = ["d223fa9d/chain", "d223fa9d/crdts", "ntp", "d223fa9d/paxos", "zab"];
     for answers in answers::ALL.iter().filter(|it| lessons.contains(&it.lesson)) {
         assert_graded(
@@ -78,7 +78,7 @@ fn a_fix_that_fails_only_on_more_nodes_keeps_its_point() {
 /// Learners' grades depend on these exact runs. If this test fails, give the search that needs the change its
 /// own fault mix or budget.
 #[test]
-fn the_search_makes_the_same_runs_for_good() {
+fn runs_of_the_grading_search_are_pinned() {
     const PINGS: &str = "
         #[derive(Clone)]
         enum Message { Ping }

@@ -43,7 +43,7 @@ fn assert_told_apart(program: impl Fn(&str) -> RunSpec, right: &str, wrong: &[&s
 }
 
 #[test]
-fn an_answer_expires() {
+fn detects_cached_answers_that_expire() {
     let ages = ["*age <= 11", "*age <= 45", "*age < 60", "*age <= 60"];
     assert_told_apart(|is_kept| changed(EXPIRES, &[("*age <= 30", is_kept)]), "true", &ages);
     let answer = "net.answer(call, Answer::Balance(self.disk.answers[&call].0));";
@@ -53,7 +53,7 @@ fn an_answer_expires() {
 }
 
 #[test]
-fn the_older_of_two_generations_of_answers_is_dropped() {
+fn detects_generational_eviction_of_cached_answers() {
     let program = |period: &str| {
         let (first, next) = (format!("\"sweep\", {period}"), format!("name, {period}"));
         changed(EXPIRES, &[("\"sweep\", 1000", &first), ("name, 1000", &next), ("<= 30", "<= 1")])
@@ -62,7 +62,7 @@ fn the_older_of_two_generations_of_answers_is_dropped() {
 }
 
 #[test]
-fn an_idle_client_is_forgotten() {
+fn detects_eviction_of_idle_clients() {
     let request = "let Request::Deposit(amount) = request;";
     let program = |is_idle: &str| {
         let expiry = format!(
@@ -75,7 +75,7 @@ fn an_idle_client_is_forgotten() {
 }
 
 #[test]
-fn a_counted_addition_is_forgotten() {
+fn detects_counter_that_forgets_applied_additions() {
     let tick = "self.disk.ticks += 1;";
     let program = |is_kept: &str| {
         let expiry = format!("{tick} let now = self.disk.ticks; self.disk.seen.retain(|_, at| {is_kept});");
@@ -85,7 +85,7 @@ fn a_counted_addition_is_forgotten() {
 }
 
 #[test]
-fn a_silent_peer_is_given_up() {
+fn detects_broadcast_that_gives_up_on_a_silent_peer() {
     let program = |is_alive: &str| {
         let condition = format!("self.silent[to] += 150; if {is_alive} && to != net.me &&");
         let changes = [
@@ -99,7 +99,7 @@ fn a_silent_peer_is_given_up() {
 }
 
 #[test]
-fn a_node_reads_alone_after_a_long_silence() {
+fn detects_local_reads_after_a_long_silence() {
     for (text, value) in [(REGISTER, "self.disk.2"), (PAXOS, "self.disk.accepted.1.0")] {
         let request = "request: Request, net: &mut Net) {";
         let program = |is_alone: &str| {
@@ -125,7 +125,7 @@ fn a_node_reads_alone_after_a_long_silence() {
 }
 
 #[test]
-fn a_weak_digest_stands_for_the_posts() {
+fn detects_weak_digest_of_posts() {
     let parts = [
         "all.len() as u64",
         "all.iter().sum::<u64>()",
@@ -162,7 +162,7 @@ fn a_weak_digest_stands_for_the_posts() {
 }
 
 #[test]
-fn a_weak_digest_stands_for_the_additions() {
+fn detects_weak_digest_of_counter_state() {
     let merge = "for (mine, theirs) in";
     let program = |digest: &str| {
         let function = format!("fn digest(all: Sums) -> Vec<i64> {{ {digest} }}\nimpl Node {{");
@@ -177,7 +177,7 @@ fn a_weak_digest_stands_for_the_additions() {
 }
 
 #[test]
-fn a_read_skips_its_second_round_if_the_values_agree() {
+fn detects_read_that_skips_write_back_when_values_match() {
     let by_values = "stamped.2 == job.best.2";
     assert_told_apart(|agree| changed(BY_VALUES, &[(by_values, agree)]), "stamped == job.best", &[by_values]);
     let fast = "} else if job.agreed {";
@@ -204,7 +204,7 @@ fn a_read_skips_its_second_round_if_the_values_agree() {
 }
 
 #[test]
-fn a_node_keeps_its_old_stamp_if_the_value_is_the_same() {
+fn detects_timestamp_not_updated_for_an_equal_value() {
     let store = "self.disk = self.disk.max(stamped);";
     let program = |is_new: &str| changed(REGISTER, &[(store, &format!("if {is_new} {{ {store} }}"))]);
     assert_told_apart(program, "stamped != self.disk", &["stamped.2 != self.disk.2"]);
@@ -216,7 +216,7 @@ fn a_node_keeps_its_old_stamp_if_the_value_is_the_same() {
 }
 
 #[test]
-fn a_reply_is_matched_by_its_value() {
+fn detects_replies_matched_by_value() {
     let program = |fits: &str| {
         let matched = format!(
             "Message::Stored(stamped) => {{
@@ -235,7 +235,7 @@ fn a_reply_is_matched_by_its_value() {
 
 /// The run that catches this bug has neither a script nor faults.
 #[test]
-fn a_swap_is_dropped_as_a_copy_of_an_equal_one() {
+fn detects_identical_cas_request_dropped_as_a_duplicate() {
     let is_copy = "line.1.is_some_and(|(old, asked)| {
         old == call || request != Request::Read && (old.client, asked) == (call.client, request)
     })";

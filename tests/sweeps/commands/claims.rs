@@ -36,7 +36,7 @@ fn counted(args: &[&str], runs: i64) -> Value {
 }
 
 #[test]
-fn claims_are_counted_on_the_scene_s_own_run() {
+fn claim_counts_match_the_default_run_of_each_scene() {
     for scene in scenes() {
         let report = counted(&["claims", &scene], 1);
         let run = json(&["run", &scene, "--json"]);
@@ -60,7 +60,7 @@ fn claims_are_counted_on_the_scene_s_own_run() {
 }
 
 #[test]
-fn a_range_of_seeds_leaves_out_its_end() {
+fn seed_range_excludes_its_end() {
     let report = counted(&["claims", "crossed-letters", "--seeds", "3..9"], 6);
     assert_eq!(report["seeds"], serde_json::json!(["3", "9"]));
     // `first_broken_seed` must be the lowest seed that violates the claim when run on its own.

@@ -49,7 +49,7 @@ impl Program for Careful {
 }
 
 #[test]
-fn who_looks_an_address_up_by_itself_has_the_one_of_that_instant() {
+fn lookup_refreshes_only_the_callers_address_for_the_target() {
     let dials = [
         ("topology.movers", 1_000_000),
         ("topology.every", SECOND),
@@ -95,7 +95,7 @@ fn who_looks_an_address_up_by_itself_has_the_one_of_that_instant() {
 }
 
 #[test]
-fn only_the_share_of_movers_moves() {
+fn only_the_configured_fraction_of_nodes_moves() {
     let dials = [
         ("topology.movers", 300_000),
         ("topology.every", SECOND),

@@ -31,7 +31,7 @@ fn mean_wait(every: Duration, lengths: Lengths) -> (f64, f64) {
 }
 
 #[test]
-fn waiting_times_are_those_of_pollaczek_and_khinchine() {
+fn link_queue_delay_matches_the_pollaczek_khinchine_formula() {
     const FRAME: u64 = 400;
     for load in [0.5, 0.7, 0.85] {
         let every = Duration((FRAME as f64 * 1_000.0 / load) as u64);
@@ -52,7 +52,7 @@ fn waiting_times_are_those_of_pollaczek_and_khinchine() {
 }
 
 #[test]
-fn a_run_queue_follows_pollaczek_and_khinchine() {
+fn run_queue_delay_matches_the_pollaczek_khinchine_formula() {
     const READ: Duration = Duration::micros(100);
     for load in [0.5, 0.8] {
         let every = Duration((READ.0 as f64 / load) as u64);

@@ -83,7 +83,7 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn plans_are_run_up_to_the_first_impossible_one(
+    fn planned_faults_apply_up_to_the_first_invalid_one(
         scene in option::of(any::<Index>()),
         plans in vec(plan(), 1..6),
         after_turn in 0..3_u64,
