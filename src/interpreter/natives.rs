@@ -1,4 +1,4 @@
-//! The functions of `std.txt`, each under its name there.
+//! Native implementations of the standard library functions declared in `std.txt`.
 
 mod entries;
 mod heaps;
@@ -14,7 +14,7 @@ use crate::diagnostic::Spot;
 use crate::machine::{Machine, Native, Out};
 use crate::value::{Closure, Place, Value};
 
-/// The code of a function, by the type that has it and its name.
+/// Returns the native implementation of the function `name` of the type or module `of`.
 pub(crate) fn find(of: &str, name: &str) -> Option<Native> {
     match of {
         "Any" => numbers::any(name),
@@ -45,13 +45,13 @@ pub(crate) use iters::{CONVERSION, GO_ON};
 pub(crate) use maps::{COPIED_PAIRS, SET_OPERATOR};
 pub(crate) use numbers::{CONVERT_ERROR, VARIANT_NUMBER};
 
-/// The arguments, of which there are as many as the signature says.
+/// Converts the arguments to an array. The type checker has already verified their number.
 fn args<const N: usize>(args: Vec<Value>) -> [Value; N] {
     args.try_into()
         .unwrap_or_else(|args: Vec<Value>| unreachable!("{N} arguments are checked before, not {args:?}"))
 }
 
-/// Where the list is that a reference points to.
+/// Returns the location that the reference `value` ultimately points to.
 fn place(m: &Machine<'_>, value: &Value) -> Place {
     match value {
         Value::Ref(place) => m.to_list(*place),
@@ -78,7 +78,8 @@ fn some(value: Option<Value>) -> Out {
     Ok(Value::option(value))
 }
 
-/// A reference to a part of what stands there, if it is there.
+/// Returns an interpreted `Option` holding a reference to element `index` of the value at `of`, or `None` if
+/// `index` is `None`.
 fn part(m: &Machine<'_>, of: Place, index: Option<usize>) -> Out {
     match index {
         Some(index) => some(Some(Value::Ref(m.part(of, index)?))),
@@ -86,17 +87,19 @@ fn part(m: &Machine<'_>, of: Place, index: Option<usize>) -> Out {
     }
 }
 
-/// A `usize` of the learner's, which has 64 bits on every host.
+/// Reads an interpreted `usize`, which has 64 bits on every host.
 fn amount(value: &Value) -> u64 {
     value.number().unwrap_or(u64::MAX)
 }
 
-/// A number as an index; what is too large for a list is beyond its end. That depends on the host, so never print it.
+/// Converts a number to a host index, saturating so that oversized values are out of bounds. The result
+/// depends on the host, so never print it.
 fn index(value: &Value) -> usize {
     value.number().and_then(|index| usize::try_from(index).ok()).unwrap_or(usize::MAX)
 }
 
-/// The key of an item. The borrow check lets `|item| &item.name` pass, so what the key borrows from the item is copied.
+/// Calls the `key` closure on `item`. The interpreter's borrow checker accepts `|item| &item.name`, so
+/// anything that the key borrows from the item is copied.
 fn sort_key(m: &mut Machine<'_>, item: &Value, key: &mut Closure) -> Out {
     fn detach(m: &Machine<'_>, value: &mut Value, lent: usize) {
         match value {
@@ -118,7 +121,7 @@ fn sort_key(m: &mut Machine<'_>, item: &Value, key: &mut Closure) -> Out {
     })
 }
 
-/// Puts values in order with a comparison that may fail, equal ones as they were.
+/// Sorts values stably with a fallible comparison.
 fn sort(
     m: &mut Machine<'_>,
     items: Vec<Value>,

@@ -1,4 +1,4 @@
-//! One value as `{}` or `{:?}` writes it, by its type, with width and precision.
+//! Formats a single value according to its type, as `{}` or `{:?}` would, with width and precision.
 
 use super::Machine;
 use super::arithmetic::duration;
@@ -9,15 +9,17 @@ use crate::iter::hash_order;
 use crate::types::Ty;
 use crate::value::{Value, letter};
 
-/// A text that is being written.
+/// An output buffer for formatted values, with the current format options.
 pub(super) struct Writer {
     pub(super) text: String,
-    /// Beyond so many bytes no further value is written.
+    /// Length in bytes beyond which no further values are written.
     pub(super) limit: usize,
-    /// Whether the program gets to see the text. Hash collections are then written in the order of their walks.
+    /// Whether the output becomes a string that the program can read. If so, hash collections are written in
+    /// iteration order rather than sorted.
     pub(super) is_value: bool,
     pub(super) style: Style<usize>,
-    /// The values with a hand-written `Debug` that are still to be written, each with its byte in the text.
+    /// Values whose user-defined `Debug` output has yet to be inserted, as (byte offset in `text`, value,
+    /// type).
     pub(super) deferred: Vec<(usize, Value, Ty)>,
 }
 
@@ -26,7 +28,7 @@ impl Writer {
         self.text.len() > self.limit
     }
 
-    /// Writes a text in the width; `usual` is its side if the style names none.
+    /// Writes `text` padded to the format width. `usual` is the default alignment.
     fn pad(&mut self, text: &str, usual: Align) {
         let missing = self.style.width.map_or(0, |width| width.saturating_sub(text.chars().count()));
         let before = match self.style.align.unwrap_or(usual) {
@@ -40,7 +42,7 @@ impl Writer {
         self.text.extend(std::iter::repeat_n(fill, (missing - before).min(most)));
     }
 
-    /// Writes a text, of which the precision says how many characters are shown.
+    /// Writes a padded string, truncated to the number of characters given by the format precision.
     fn word(&mut self, text: &str) {
         let end = self.style.precision.and_then(|most| text.char_indices().nth(most));
         self.pad(end.map_or(text, |(end, _)| &text[..end]), Align::Left);
@@ -58,12 +60,12 @@ impl Writer {
 }
 
 impl Machine<'_> {
-    /// Writes a value that has no `Display` of the learner's. What is too long is cut.
+    /// Formats a value that has no user-defined `Display` implementation. Stops once the writer is full.
     pub(super) fn write(&self, value: &Value, ty: &Ty, into: &mut Writer) {
         if into.is_full() {
             return;
         }
-        // What is only looked at is lent, whatever its type is.
+        // Format arguments are borrowed, so the value may be a reference whatever its type says.
         let (ty, Style { is_debug, precision, .. }) = (ty.pointee(), into.style);
         match (value, ty) {
             _ if is_debug && self.program.world.written(ty, DEBUG).is_some() => {
@@ -145,7 +147,7 @@ impl Machine<'_> {
         }
     }
 
-    /// A struct or a variant, as `derive(Debug)` writes it.
+    /// Formats a struct or enum variant as `derive(Debug)` would.
     fn write_derived(&self, value: &Value, name: &str, args: &[Ty], into: &mut Writer) {
         let Some(own) = self.program.world.types.get(name) else { return };
         let Some(variant) = own.variants.get(usize::from(value.tag())) else { return };

@@ -1,4 +1,5 @@
-//! Functions of a map's `Entry`. It is `Occupied` or `Vacant`, and holds a reference to the map, the key, and the key's index.
+//! Methods of a map's `Entry`. Both `Occupied` and `Vacant` entries hold a reference to the map, the key, and
+//! the key's index.
 
 use super::maps::{insert_at, pay_search};
 use super::{args, closure, index, place};
@@ -8,7 +9,7 @@ use crate::value::{Place, Value};
 
 const OCCUPIED: u16 = 0;
 
-/// The entry of a key, by where it is or would be.
+/// Creates the `Entry` for `key` from a binary search result: `Occupied` for `Ok`, `Vacant` for `Err`.
 pub(super) fn entry(map: Place, key: Value, found: Result<usize, usize>) -> Value {
     let (Ok(at) | Err(at)) = found;
     Value::Variant(
@@ -17,19 +18,19 @@ pub(super) fn entry(map: Place, key: Value, found: Result<usize, usize>) -> Valu
     )
 }
 
-/// The map and the index of an `OccupiedEntry` or a `VacantEntry`, which may be lent.
+/// Returns the map and index stored in an `OccupiedEntry` or `VacantEntry`, which may be behind a reference.
 fn located(m: &Machine<'_>, entry: &Value) -> (Place, usize) {
     let parts = m.referent(entry).parts();
     (place(m, &parts[0]), index(&parts[2]))
 }
 
-/// Where the key (column 0) or the value (column 1) of an `OccupiedEntry` is.
+/// Returns the location of the key (`column` 0) or value (`column` 1) of an `OccupiedEntry`.
 fn cell(m: &Machine<'_>, entry: &Value, column: usize) -> Out<Place> {
     let (map, at) = located(m, entry);
     m.part(m.part(map, at)?, column)
 }
 
-/// Fills a `VacantEntry`, and gives a reference to the value.
+/// Inserts `value` into a `VacantEntry` and returns a reference to it.
 fn fill(m: &mut Machine<'_>, mut entry: Value, value: Value) -> Out {
     let (map, at) = located(m, &entry);
     let key = entry.parts_mut().map(|parts| std::mem::take(&mut parts[1])).unwrap_or_default();

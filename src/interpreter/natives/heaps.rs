@@ -1,4 +1,5 @@
-//! Functions of `BinaryHeap`. Its list is sifted as the standard library sifts it, so that equal items leave in the same order.
+//! Methods of `BinaryHeap`. They use the standard library's sifting algorithms, so equal items are popped in
+//! the same order.
 
 use super::{args, lists, place, some};
 use crate::diagnostic::Spot;
@@ -36,7 +37,7 @@ impl Heap<'_, '_> {
         Ok(())
     }
 
-    /// The greater child of an item, among the items before `end`.
+    /// Returns the index of the greater child of heap node `of`, considering only indices below `end`.
     fn child(&mut self, of: usize, end: usize) -> Out<Option<usize>> {
         let left = 2 * of + 1;
         let is_right = left + 1 < end && self.is(left, Relation::AtMost, left + 1)?;
@@ -58,7 +59,7 @@ impl Heap<'_, '_> {
             return Ok(None);
         }
         let (top, mut at) = (self.m.list_mut(self.list).swap_remove(0), 0);
-        // The item that was last sinks to the bottom, and rises from there.
+        // Sift the former last item all the way down, then back up.
         while let Some(child) = self.child(at, self.len())? {
             self.swap(at, child);
             at = child;
@@ -66,7 +67,7 @@ impl Heap<'_, '_> {
         self.sift_up(at).map(|()| Some(top))
     }
 
-    /// Restores the order, which holds for the items before `start`.
+    /// Restores the heap property, given that it already holds for the items before `start`.
     fn rebuild_from(&mut self, start: usize) -> Out<()> {
         let (length, tail) = (self.len(), self.len() - start);
         let levels = if length <= 2048 { start.checked_ilog2().unwrap_or(0) as usize } else { 11 };
@@ -85,7 +86,7 @@ impl Heap<'_, '_> {
     }
 }
 
-/// Works on a heap that stands nowhere, and gives its list.
+/// Applies `work` to an owned heap by putting it on the stack temporarily, and returns the resulting list.
 fn owned(m: &mut Machine<'_>, list: Value, by: &By, work: fn(&mut Heap<'_, '_>) -> Out<()>) -> Out {
     let top = m.stack.len();
     m.stack.push(list);
@@ -95,13 +96,13 @@ fn owned(m: &mut Machine<'_>, list: Value, by: &By, work: fn(&mut Heap<'_, '_>) 
     done.map(|()| list)
 }
 
-/// A heap of what an iterator gives.
+/// Collects an iterator into a `BinaryHeap`.
 pub(super) fn heap_of(m: &mut Machine<'_>, items: Iter, by: &By) -> Out {
     let list = Value::List(items.rest(m)?);
     owned(m, list, by, |heap| heap.rebuild_from(0))
 }
 
-/// Adds items as the vector's method of this name does.
+/// Adds items to a heap with the `Vec` method called `name`, then restores the heap property.
 fn grow(m: &mut Machine<'_>, a: Vec<Value>, site: &Site, name: &str) -> Out {
     let (list, by) = (place(m, &a[0]), &m.by_site(site));
     let start = m.items(list).len();
@@ -127,7 +128,7 @@ pub(super) fn find(name: &str) -> Option<Native> {
         },
         "extend" => |m, a, site| grow(m, a, site, "extend"),
         "append" => |m, a, site| {
-            // The shorter one is added to the longer one.
+            // Append the shorter heap to the longer one.
             let (one, other) = (place(m, &a[0]), place(m, &a[1]));
             if m.items(one).len() < m.items(other).len() {
                 let longer = std::mem::take(m.list_mut(other));

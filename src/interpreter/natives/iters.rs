@@ -1,4 +1,4 @@
-//! Functions of iterators, and those that belong to no type.
+//! Iterator methods, and free functions such as `mem::swap`.
 
 use std::cmp::Ordering;
 use std::time::Duration;
@@ -24,7 +24,7 @@ fn items(value: Value) -> Box<Iter> {
     }
 }
 
-/// Takes the iterator from where it stands, uses it, and puts it back.
+/// Moves the iterator out from behind the reference `of`, passes it to `use_it`, and puts it back.
 fn with<T>(
     m: &mut Machine<'_>,
     of: &Value,
@@ -37,7 +37,7 @@ fn with<T>(
     done
 }
 
-/// The adapter around an iterator and a closure.
+/// Builds an iterator adapter by applying `wrap` to the two arguments, an iterator and a closure.
 fn around(a: Vec<Value>, wrap: fn(Box<Iter>, Box<Closure>) -> Iter) -> Out {
     let [of, f] = args(a);
     give(wrap(items(of), closure(f)))
@@ -142,7 +142,7 @@ fn consumer(name: &str) -> Option<Native> {
             })?;
             let Some(item) = item else { return some(None) };
             let Some(test) = test else {
-                // The reference points to a copy, in the slot that the call was given for it.
+                // The reference points to a copy, stored in a stack slot reserved for this call site.
                 return some(Some(m.keep(item, site)?));
             };
             if !is_true(&with_ref(m, &item, |m, it| m.invoke(&mut closure(test), [it]))?) {
@@ -286,7 +286,7 @@ fn fold<T>(
     Ok(so_far)
 }
 
-/// The place of the first item for which `test` is true.
+/// Returns the index of the first item for which `test` returns `true`.
 fn search(
     m: &mut Machine<'_>,
     a: Vec<Value>,
@@ -306,7 +306,8 @@ fn search(
     })
 }
 
-/// The best item; `takes` says by the order of two whether the second is to take the place of the first.
+/// Implements `min`, `max`, `min_by` and `max_by`. Given how the best item so far compares with the next,
+/// `takes` returns whether the next replaces it.
 fn best(m: &mut Machine<'_>, a: Vec<Value>, site: &Site, takes: fn(Ordering) -> bool) -> Out {
     let mut a = a.into_iter();
     let (of, mut f, by) = (items(a.next().unwrap_or_default()), a.next().map(closure), m.by_site(site));
@@ -367,7 +368,7 @@ fn total(m: &mut Machine<'_>, a: Vec<Value>, site: &Site, math: Math) -> Out {
     Ok(Value::Int(sum))
 }
 
-/// What `collect` makes of the items, by the type that is wanted.
+/// Collects `items` into a value of type `ty`.
 pub(super) fn collect(m: &mut Machine<'_>, items: Iter, ty: &Ty) -> Out {
     let Ty::Named(name, of) = ty else {
         return m.fail(Spot::default(), format!("`collect` can't make a `{ty}` here"));
@@ -378,7 +379,7 @@ pub(super) fn collect(m: &mut Machine<'_>, items: Iter, ty: &Ty) -> Out {
         HEAP => super::heaps::heap_of(m, items, &m.by(&of[0])),
         STRING => super::texts::joined(m, items, ""),
         "Option" | "Result" => {
-            // The first `None` or `Err` ends it and is the answer.
+            // Stop at the first `None` or `Err` and return it.
             let (good, mut items, mut kept) = (u16::from(&**name == "Option"), items, Vec::new());
             while let Some(item) = items.next(m)? {
                 match item {
@@ -392,7 +393,7 @@ pub(super) fn collect(m: &mut Machine<'_>, items: Iter, ty: &Ty) -> Out {
     }
 }
 
-/// Two collections, by the types that are wanted.
+/// Collects two lists into the pair of collections that `partition` or `unzip` returns.
 fn both(m: &mut Machine<'_>, first: Vec<Value>, second: Vec<Value>, site: &Site) -> Out {
     let program = m.program;
     let Ty::Tuple(parts) = &program.types[site.gives as usize] else { return Ok(Value::Gone) };
@@ -436,7 +437,7 @@ fn ordered(m: &mut Machine<'_>, a: Vec<Value>, site: &Site) -> Out<Option<Orderi
     }
 }
 
-/// Functions that belong to no value.
+/// Returns the implementation of a function without a receiver, such as `mem::swap` or `Box::new`.
 pub(super) fn free(of: &str, name: &str) -> Option<Native> {
     Some(match (of, name) {
         ("Box", "new") => |_, a, _| Ok(args::<1>(a).into_iter().next().unwrap_or_default()),
@@ -490,13 +491,14 @@ pub(super) fn free(of: &str, name: &str) -> Option<Native> {
     })
 }
 
-/// What `for` and everything that takes `Each<T>` does first: an iterator of what is given, which has the type `site.on`.
+/// Converts a value of type `site.on` into an iterator. Applied to the operand of `for` and to arguments
+/// declared as `Each<T>` in `std.txt`.
 pub(crate) const CONVERSION: Native = |m, a, site| {
     let [of] = args(a);
     give(Way::of(&m.program.types[site.on as usize], m).begin(of, m)?)
 };
 
-/// Gives a range what is left of the iterator that was made of it.
+/// Updates a range's bounds to the remaining part of the iterator that was created from it.
 pub(crate) const GO_ON: Native = |m, a, site| {
     let (Value::Ref(range), Value::Ref(iter)) = (&a[0], &a[1]) else { unreachable!("both are references") };
     let (at, end) = match m.look(*iter) {
@@ -507,7 +509,7 @@ pub(crate) const GO_ON: Native = |m, a, site| {
         },
         other => unreachable!("it is an iterator, not {other:?}"),
     };
-    // A range with its last number ends one before.
+    // The iterator's end is exclusive, so an inclusive range ends one earlier.
     let is_closed = site.name.starts_with("RangeInclusive");
     let place = m.to_list(*range);
     let bounds = m.items_mut(place).iter_mut();

@@ -1,4 +1,4 @@
-//! Functions of slices, arrays, vectors and queues: each is a list of values.
+//! Methods of slices, arrays, `Vec` and `VecDeque`, all of which are represented as lists of values.
 
 use super::{args, bool, closure, index, int, part, place, some, sort};
 use crate::diagnostic::Spot;
@@ -11,7 +11,7 @@ pub(super) fn find(name: &str) -> Option<Native> {
     read(name).or_else(|| change(name)).or_else(|| order(name))
 }
 
-/// What leaves the list as it is.
+/// Looks up a list method that does not modify the list.
 fn read(name: &str) -> Option<Native> {
     Some(match name {
         "len" => |m, a, _| int(m.items(place(m, &a[0])).len()),
@@ -75,7 +75,7 @@ fn read(name: &str) -> Option<Native> {
             let [list] = args(a);
             Ok(Value::Iter(Box::new(iter::of(list, m))))
         },
-        // It halves as the standard library does, so that it finds the same of several equal items.
+        // Bisect exactly as the standard library does, so that the same one of several equal items is found.
         "binary_search" => |m, a, site| {
             let (list, by) = (place(m, &a[0]), m.by_site(site));
             let (mut base, mut size) = (0, m.items(list).len());
@@ -142,7 +142,7 @@ fn split_off_one(m: &Machine<'_>, of: &Value, is_first: bool) -> Out {
     some(Some(Value::List(vec![Value::Ref(m.part(list, one)?), Value::Ref(rest)])))
 }
 
-/// What adds to a list or takes from it.
+/// Looks up a list method that creates a list or adds or removes elements.
 fn change(name: &str) -> Option<Native> {
     Some(match name {
         "new" | "with_capacity" => |_, _, _| Ok(Value::List(Vec::new())),
@@ -308,7 +308,7 @@ fn insert(m: &mut Machine<'_>, list: Place, at: usize, item: Value, site: &Site)
     Ok(Value::unit())
 }
 
-/// What changes items or their order, and not how many there are.
+/// Looks up a list method that reorders or overwrites elements without changing the length.
 fn order(name: &str) -> Option<Native> {
     Some(match name {
         "swap" => |m, a, site| {

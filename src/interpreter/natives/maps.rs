@@ -1,6 +1,8 @@
-//! Functions of maps and sets. A map is its entries in the order of their keys, a set its items in order.
+//! Methods of maps and sets. A map is represented as a list of entries sorted by key, and a set as a sorted
+//! list.
 //!
-//! Hash collections are kept in the derived order too, so that equal ones are equal values. Only their walks differ.
+//! Hash collections are also stored sorted, by the derived ordering, so that equal collections have equal
+//! representations. Only their iteration order differs.
 
 use std::cmp::Ordering;
 
@@ -19,7 +21,8 @@ fn is_hashed(site: &Site) -> bool {
     site.name.starts_with("Hash")
 }
 
-/// How many of so many items come before the first for which `is_before` is false.
+/// Binary-searches `0..length` for the first index at which `is_before` is false. Returns `length` if there
+/// is none.
 fn bisect(length: usize, mut is_before: impl FnMut(usize) -> Out<bool>) -> Out<usize> {
     let (mut low, mut high) = (0, length);
     while low < high {
@@ -29,7 +32,7 @@ fn bisect(length: usize, mut is_before: impl FnMut(usize) -> Out<bool>) -> Out<u
     Ok(low)
 }
 
-/// Where the key is, or where it would be.
+/// Binary-searches a map or set for `key`. Returns `Ok` with its index, or `Err` with the insertion point.
 fn locate(m: &mut Machine<'_>, map: Place, key: &Value, site: &Site) -> Out<Result<usize, usize>> {
     let (by, is_map, length) = (m.by_site(site), is_map(site), m.items(map).len());
     if by.is_derived() {
@@ -48,7 +51,7 @@ fn key_of(item: &Value, is_map: bool) -> &Value {
     if is_map { &item.parts()[0] } else { item }
 }
 
-/// Takes the steps for finding a key, and for moving the items behind it.
+/// Deducts from the step budget the cost of finding a key and shifting the items after it.
 pub(super) fn pay_search(m: &mut Machine<'_>, map: Place) -> Out<()> {
     m.pay(1 + m.items(map).len() / 16, Spot::default())
 }
@@ -64,7 +67,7 @@ pub(super) fn insert_at(m: &mut Machine<'_>, map: Place, at: usize, item: Value)
     Ok(())
 }
 
-/// Puts a key with its value where it belongs, and gives the value that it had.
+/// Inserts a key and value into a map, and returns the key's previous value, if any.
 fn put(m: &mut Machine<'_>, map: Place, key: Value, value: Value, site: &Site) -> Out<Option<Value>> {
     match search(m, map, &key, site)? {
         Ok(at) => Ok(m.list_mut(map)[at].parts_mut().map(|entry| std::mem::replace(&mut entry[1], value))),
@@ -72,18 +75,19 @@ fn put(m: &mut Machine<'_>, map: Place, key: Value, value: Value, site: &Site) -
     }
 }
 
-/// An iterator as a value, in the order in which this kind of collection is walked.
+/// Wraps `items` in an iterator value, reordering them if they come from a hash collection.
 fn walk(m: &mut Machine<'_>, items: Iter, site: &Site) -> Out {
     Ok(Value::Iter(Box::new(if is_hashed(site) { items.hashed(m)? } else { items })))
 }
 
-/// References to the items, or to one column of a map.
+/// Returns an iterator of references to a set's items, or to a map's keys (`column` 0) or values (`column`
+/// 1).
 fn walk_refs(m: &mut Machine<'_>, of: &Value, column: Option<usize>, site: &Site) -> Out {
     let list = place(m, of);
     walk(m, Iter::Refs(list, 0, m.items(list).len(), column), site)
 }
 
-/// A set or a map of what an iterator gives. Of equal keys the last one stays.
+/// Collects an iterator into a set or map. Among equal keys, the last one wins.
 pub(super) fn sorted_of(m: &mut Machine<'_>, mut items: Iter, is_map: bool, by: &By) -> Out {
     let mut sorted: Vec<Value> = Vec::new();
     let has_own_equality = m.has_own_equality(by);
@@ -91,7 +95,7 @@ pub(super) fn sorted_of(m: &mut Machine<'_>, mut items: Iter, is_map: bool, by: 
         m.pay(1 + sorted.len() / 16, Spot::default())?;
         let key = key_of(&item, is_map);
         let at = bisect(sorted.len(), |at| Ok(m.total_order(key_of(&sorted[at], is_map), key, by)?.is_le()))?;
-        // The standard library sorts by `Ord`, and then removes what is equal by `PartialEq`.
+        // The standard library sorts by `Ord`, then removes duplicates by `PartialEq`.
         match sorted[..at]
             .last_mut()
             .filter(|last| !has_own_equality && m.order(key_of(last, is_map), key).is_eq())
@@ -113,7 +117,7 @@ pub(super) fn sorted_of(m: &mut Machine<'_>, mut items: Iter, is_map: bool, by: 
     Ok(Value::List(sorted))
 }
 
-/// What maps and sets have in common.
+/// Looks up a method that maps and sets have in common.
 fn shared(name: &str) -> Option<Native> {
     Some(match name {
         "new" | "with_capacity" => |_, _, _| Ok(Value::List(Vec::new())),
@@ -234,13 +238,15 @@ pub(super) fn set(name: &str) -> Option<Native> {
     })
 }
 
-/// `&a | &b` and its kin: a new set of what the method gives that the site names.
+/// Implements set operators such as `&a | &b`, by cloning the result of the corresponding method
+/// (`site.name`) into a new set.
 pub(crate) const SET_OPERATOR: Native = |m, a, site| {
     let items = Iter::Values(combined(m, &a, site)?.into_iter());
     Iter::Cloned(Box::new(items)).rest(m).map(Value::List)
 };
 
-/// References to the items of a union, an intersection or a difference, in order.
+/// Returns sorted references to the items in the union, intersection, difference or symmetric difference of
+/// two sets.
 fn combined(m: &mut Machine<'_>, sets: &[Value], site: &Site) -> Out<Vec<Value>> {
     let (first, second) = (&sets[0], &sets[1]);
     let (own, added) = match site.name.rsplit(':').next() {
@@ -266,7 +272,8 @@ fn combined(m: &mut Machine<'_>, sets: &[Value], site: &Site) -> Out<Vec<Value>>
     Ok(merged)
 }
 
-/// References to those items of the first set that the second has, or has not.
+/// Returns references to the items of set `first` that are in `second` or, if `wanted` is false, that are
+/// not.
 fn common(m: &mut Machine<'_>, first: &Value, second: &Value, wanted: bool, site: &Site) -> Out<Vec<Value>> {
     let (first, second) = (place(m, first), place(m, second));
     let mut found = Vec::new();
@@ -279,7 +286,7 @@ fn common(m: &mut Machine<'_>, first: &Value, second: &Value, wanted: bool, site
     Ok(found)
 }
 
-/// Functions of maps.
+/// Returns the implementation of the map method `name`.
 pub(super) fn find(name: &str) -> Option<Native> {
     Some(match name {
         "insert" => |m, a, site| {
@@ -302,7 +309,7 @@ pub(super) fn find(name: &str) -> Option<Native> {
             }
         },
         "contains_key" => set("contains")?,
-        // Whoever uses the entry pays for the search.
+        // The cost of the search is charged by the method that uses the entry.
         "entry" => |m, a, site| {
             let [map, key] = args(a);
             let map = place(m, &map);
@@ -348,7 +355,7 @@ fn column(a: Vec<Value>, column: usize) -> Iter {
     Iter::Values(entries.into_iter().map(pick).collect::<Vec<_>>().into_iter())
 }
 
-/// Pairs of values for pairs of references.
+/// Converts an iterator over pairs of references into an iterator over pairs of copied values.
 pub(crate) const COPIED_PAIRS: Native = |m, a, site| {
     let [Value::Iter(mut pairs)] = args(a) else { unreachable!("an iterator is checked before") };
     let mut copies = Vec::new();

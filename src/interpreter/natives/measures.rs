@@ -1,4 +1,4 @@
-//! Functions of floats and `Duration`. Each gives the same bits on every platform.
+//! Methods of floats and `Duration`. Their results are bit-identical on every platform.
 
 use std::time::Duration;
 
@@ -33,7 +33,7 @@ pub(super) fn float(name: &str) -> Option<Native> {
         "ln" => |m, a, site| one(m, &a, site, libm::log),
         "log10" => |m, a, site| one(m, &a, site, libm::log10),
         "exp" => |m, a, site| one(m, &a, site, libm::exp),
-        // By squaring, which rounds as the compiled program does.
+        // Exponentiation by squaring rounds the same way as compiled Rust.
         "powi" => |m, a, site| {
             let Value::Int(exponent) = a[1] else { unreachable!("a number is checked before") };
             let (ty, mut base, mut power) = (&m.program.types[site.gives as usize], number(m, &a[0]), 1.0);
@@ -46,7 +46,7 @@ pub(super) fn float(name: &str) -> Option<Native> {
             Ok(Value::float(if exponent < 0 { ty.rounded(1.0 / power) } else { power }))
         },
         "powf" => |m, a, site| two(m, &a, site, libm::pow),
-        // The standard library leaves open which of two zeros it gives.
+        // The standard library does not specify whether `0.0` or `-0.0` is returned, so fix the choice here.
         "min" => |m, a, site| two(m, &a, site, |a, b| if a.is_nan() || b < a { b } else { a }),
         "max" => |m, a, site| two(m, &a, site, |a, b| if a.is_nan() || b > a { b } else { a }),
         "clamp" => |m, a, site| {

@@ -1,4 +1,4 @@
-//! Functions of whole numbers, and those that every type has.
+//! Methods of integers and ranges, and of common traits such as `Clone` and `Ord`.
 
 use super::{args, bool, some};
 use crate::builtin::STRING;
@@ -9,7 +9,7 @@ use crate::machine::{Machine, Native, Out, calculate};
 use crate::types::{Int, Ty};
 use crate::value::Value;
 
-/// What every type has that has the trait.
+/// Looks up a method of a common trait such as `Clone`, `Ord` or `Into`.
 pub(super) fn any(name: &str) -> Option<Native> {
     Some(match name {
         "clone" | "to_owned" => |m, a, _| {
@@ -37,7 +37,7 @@ pub(super) fn any(name: &str) -> Option<Native> {
         "le" => |m, a, site| related(m, &a, Relation::AtMost, site),
         "gt" => |m, a, site| related(m, &a, Relation::Greater, site),
         "ge" => |m, a, site| related(m, &a, Relation::AtLeast, site),
-        // Of two that are equal `max` gives the second and `min` the first.
+        // For equal arguments, `max` returns the second and `min` the first.
         "max" => |m, a, site| {
             let [a, b] = args(a);
             Ok(if m.is(&b, Relation::Less, &a, &m.by_site(site))? { a } else { b })
@@ -78,7 +78,7 @@ fn related(m: &mut Machine<'_>, a: &[Value], relation: Relation, site: &Site) ->
     bool(m.is(&a[0], relation, &a[1], &m.by_site(site))?)
 }
 
-/// What `into` gives, by the type that is wanted.
+/// Implements `into` and `from` by converting `value` to the call's return type.
 fn convert(m: &mut Machine<'_>, value: Value, site: &Site) -> Out {
     let program = m.program;
     let [from, to] =
@@ -103,14 +103,14 @@ fn convert(m: &mut Machine<'_>, value: Value, site: &Site) -> Out {
     }
 }
 
-/// Converts what an `Err` holds, for `?`.
+/// Converts the error inside an `Err` with `From`, as the `?` operator does.
 pub(crate) const CONVERT_ERROR: Native = |m, a, site| {
     let [Value::Variant(tag, held)] = args(a) else { unreachable!("a `Result` is checked before") };
     let [error] = args(held);
     Ok(Value::Variant(tag, vec![convert(m, error, site)?]))
 };
 
-/// The number that the declaration gives a variant of the enum `site.on`.
+/// Returns the declared discriminant of a value of the enum type `site.on`.
 pub(crate) const VARIANT_NUMBER: Native = |m, a, site| {
     let Ty::Named(name, _) = &m.program.types[site.on as usize] else {
         unreachable!("an enum is checked before")
@@ -141,7 +141,8 @@ pub(super) fn find(name: &str) -> Option<Native> {
         "pow" | "checked_pow" | "saturating_pow" => |m, a, site| {
             let (int, [base, exponent]) = numbers(m, a, site);
             let mut power = Some(1_i128);
-            // No base but 0, 1 and -1 has a 64th power that fits; theirs depends on whether the exponent is even.
+            // Every base other than 0, 1 and -1 overflows by the 64th power. For those three, only the parity
+            // of a larger exponent matters.
             for _ in 0..exponent.min(64 + exponent % 2) {
                 power = power.and_then(|power| power.checked_mul(base)).filter(|power| int.holds(*power));
             }
@@ -243,7 +244,7 @@ fn give(value: Option<i128>, what: &str, site: &Site) -> Out {
     value.map(Value::Int).ok_or_else(|| Diagnostic::running(site.at, what).into())
 }
 
-/// The numbers that the function is called with, and of which kind they are.
+/// Returns the integer type of the call's receiver and the values of its integer arguments.
 fn numbers<const N: usize>(m: &Machine<'_>, a: Vec<Value>, site: &Site) -> (Int, [i128; N]) {
     let int = m.int(site.on).unwrap_or(Int::I64);
     let number = |value| {
@@ -256,7 +257,7 @@ fn bits(m: &Machine<'_>, a: Vec<Value>, site: &Site, count: fn(u128) -> u32) -> 
     let (int, [value]) = numbers(m, a, site);
     let width = int.bits();
     let kept = (value as u128) & ((1 << width) - 1);
-    // Counted in 64 bits; what is above the number's own width is taken off again.
+    // `count` assumes 64 bits, so discount the bits beyond the type's width.
     let extra = 64 - width;
     let counted = match site.name {
         "Number::count_zeros" | "Number::leading_zeros" => count(kept) - extra,
@@ -288,7 +289,7 @@ fn overflowing(m: &Machine<'_>, a: Vec<Value>, site: &Site, math: fn(i128, i128)
     Ok(Value::List(vec![Value::Int(wrapped), Value::Bool(!int.holds(value))]))
 }
 
-/// Functions of ranges; a range is its start and its end.
+/// Looks up a method of the range type `of`. A range is represented as a list of its bounds.
 pub(super) fn range(of: &str, name: &str) -> Option<Native> {
     Some(match (of, name) {
         (_, "contains") => |m, a, site| {
@@ -304,7 +305,7 @@ pub(super) fn range(of: &str, name: &str) -> Option<Native> {
     })
 }
 
-/// How an item of a range relates to its end.
+/// Returns the operator that tests an item against a range's end: `<=` for an inclusive range, otherwise `<`.
 fn before_end(site: &Site) -> Relation {
     if site.name.starts_with("RangeInclusive") { Relation::AtMost } else { Relation::Less }
 }

@@ -1,4 +1,4 @@
-//! Functions of `Option`, `Result`, `Ordering` and `bool`.
+//! Methods of `Option`, `Result`, `Ordering` and `bool`.
 
 use super::{args, bool, closure, place, some};
 use crate::builtin::STRING;
@@ -28,19 +28,20 @@ pub(super) fn find(of: &str, name: &str) -> Option<Native> {
     }
 }
 
-/// The tag of the variant that has a value: `Some` or `Ok`.
+/// Returns the variant tag of `Some` for an `Option` method, or of `Ok` for a `Result` method.
 fn good(site: &Site) -> u16 {
     u16::from(site.name.starts_with("Option"))
 }
 
-/// The value, or the payload of the other variant.
+/// Unpacks an interpreted `Option` or `Result`. Returns `Ok` with the success value, or `Err` with the error
+/// value if there is one.
 fn split(site: &Site, value: Value) -> Result<Value, Option<Value>> {
     let Value::Variant(tag, parts) = value else { unreachable!("it is checked before, not {value:?}") };
     let part = parts.into_iter().next();
     if tag == good(site) { part.ok_or(None) } else { Err(part) }
 }
 
-/// What both have in common.
+/// Looks up a method that `Option` and `Result` have in common.
 fn shared(name: &str) -> Option<Native> {
     Some(match name {
         "unwrap" | "expect" => |m, a, site| {
@@ -286,7 +287,8 @@ fn ordering(name: &str) -> Option<Native> {
     })
 }
 
-/// `as_deref` of an `Option` or a `Result`. A `Vec` or a `Box` is the same value as what it holds.
+/// Implements `as_deref` for `Option` and `Result`. A `Vec` or `Box` has the same representation as its
+/// contents.
 pub(super) const AS_DEREF: Native = |m, a, site| {
     let whole = place(m, &a[0]);
     let (tag, Some(held)) = (m.look(whole).tag(), m.look(whole).parts().first()) else { return some(None) };

@@ -1,4 +1,5 @@
-//! Functions of `str`, `String` and `Formatter`. A `&str` and a `String` are the same value, which a change replaces.
+//! Methods of `str`, `String` and `Formatter`. `&str` and `String` share one immutable representation, so a
+//! mutation replaces the whole value.
 
 use std::fmt::{Debug, Display};
 use std::str::FromStr;
@@ -13,7 +14,7 @@ use crate::machine::{Machine, Native, Out};
 use crate::types::{Int, Ty};
 use crate::value::{Value, letter};
 
-/// The text of a `&str`, a `String` or a `char`, or of a reference to one.
+/// Returns the contents of a `&str`, `String` or `char` value, following references.
 pub(super) fn text(m: &Machine<'_>, value: &Value) -> Arc<str> {
     match m.referent(value) {
         Value::Str(text) => text.clone(),
@@ -22,7 +23,8 @@ pub(super) fn text(m: &Machine<'_>, value: &Value) -> Arc<str> {
     }
 }
 
-/// The text that a method is called on and its pattern, paid for as a search.
+/// Returns the receiver and the pattern of a string search method, and deducts the cost of the search from
+/// the step budget.
 fn searched(m: &mut Machine<'_>, a: &[Value]) -> Out<(Arc<str>, Arc<str>)> {
     let (whole, pattern) = (text(m, &a[0]), text(m, &a[1]));
     m.pay_bytes(whole.len() + pattern.len())?;
@@ -98,7 +100,7 @@ pub(super) fn find(name: &str) -> Option<Native> {
     })
 }
 
-/// `text[start..end]`
+/// Evaluates the string slicing expression `text[start..end]`.
 fn substring(m: &mut Machine<'_>, a: &[Value], at: Spot) -> Out {
     let (whole, bounds) = (text(m, &a[0]), a[1].parts());
     let length = whole.len() as u64;
@@ -127,7 +129,7 @@ fn substring(m: &mut Machine<'_>, a: &[Value], at: Spot) -> Out {
     m.string(&whole[start as usize..end as usize])
 }
 
-/// A `String` of texts or characters, with a text between them.
+/// Joins strings or characters into a `String`, with `between` as the separator.
 pub(super) fn joined(m: &mut Machine<'_>, mut items: Iter, between: &str) -> Out {
     let (mut all, mut before) = (String::new(), "");
     while let Some(item) = items.next(m)? {
