@@ -146,7 +146,7 @@ fn sort(
 }
 
 #[test]
-fn every_signature_has_its_code() {
+fn every_std_signature_has_a_native_implementation() {
     for (of, name) in crate::library::names() {
         assert!(find(crate::builtin::short(of), name).is_some(), "{of}::{name}");
     }
