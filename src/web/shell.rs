@@ -1,4 +1,5 @@
-//! The floor around the screens: the address, the header, the theme, and the page that frames this one.
+//! The shell layer around the screens: the URL, the header, the theme, and communication with a host page
+//! that embeds this one.
 
 pub mod address;
 pub mod bug;

@@ -1,4 +1,4 @@
-//! Builds the session's screens with their header, and names them.
+//! Builds the session's screens with their header, and provides their titles.
 
 use lightcone_app::paper::Print;
 use lightcone_app::route::{Form, Route, Teaching};
@@ -24,7 +24,7 @@ use crate::shell::header::{OwnItems, header};
 use crate::shell::host::Views;
 use crate::shell::notices::unstored;
 
-/// The session's part of the page.
+/// The views that the session provides to the shell.
 pub struct SessionViews {
     page: Page,
     menus: Menus,
@@ -33,7 +33,7 @@ pub struct SessionViews {
 }
 
 impl SessionViews {
-    /// To be called once.
+    /// Creates the session's views. Must be called only once.
     pub fn new(page: Page) -> Self {
         let fields: Box<dyn Fn() -> _> =
             if frame::is_framed() { Box::new(host_page::fields(page)) } else { Box::new(|| None) };
@@ -81,7 +81,7 @@ fn view(page: Page, menus: Menus, screen: Screen) -> Vec<El> {
     }
 }
 
-/// An embedded step or log has no way to the rest of the site.
+/// Builds the page header. An embedded step or log has none, and so no navigation to the rest of the site.
 fn header_of(page: Page, screen: &Screen) -> Option<El> {
     if page.is_embedded && screen.is_session() {
         return None;
@@ -90,13 +90,13 @@ fn header_of(page: Page, screen: &Screen) -> Option<El> {
     Some(header(page.host, current, own_items(page)))
 }
 
-/// What a lesson or the Lab's opening scene adds to the header's menu.
+/// Returns the items that a lesson or the Lab's opening scene adds to the header's menu.
 fn own_items(page: Page) -> OwnItems {
     let has_lesson = page.part(move |model| {
         matches!(page.screen(), Screen::Session(Form::Guided | Form::Lecture))
             && Subject::of(model).has_steps()
     });
-    // A puzzle starts again by its board's button.
+    // A puzzle has its own restart button on its board.
     let can_restart = page.part(|model| puzzle_step::spec(model).is_none());
     let is_opening =
         page.part(move |model| page.screen().is_session() && lightcone_app::lab::opening::is_shown(model));
@@ -126,8 +126,8 @@ fn of_lesson(page: Page) -> Vec<Item> {
     ]
 }
 
-/// A page that is built again when the course changes, or a restored hand-in or a platform's record changes the progress,
-/// or another name changes the points.
+/// Builds a page from `main`, and rebuilds it when the course, the progress or the points change. Restoring a
+/// hand-in or a platform's record can change the progress, and entering another name can change the points.
 fn course_page(page: Page, frame: El, main: impl Fn() -> El + 'static) -> Vec<El> {
     let course = page.part(|model| {
         let progress = &model.guide().progress;
@@ -142,7 +142,7 @@ fn course_page(page: Page, frame: El, main: impl Fn() -> El + 'static) -> Vec<El
     })]
 }
 
-/// The name of one of the session's screens. The calling effect runs again when it may have changed.
+/// Returns the title of one of the session's screens, and subscribes the calling effect to changes.
 fn title(page: Page, screen: &Screen) -> String {
     page.follow_beats();
     page.read(|model| {
@@ -150,7 +150,7 @@ fn title(page: Page, screen: &Screen) -> String {
             Screen::Course | Screen::Recap(_) => guided::map_title(model.course()),
             Screen::Challenges => say!("ladder.title"),
             Screen::Teach(teaching) => return teach::title(teaching),
-            // A lesson's own title may tell its answer.
+            // A lesson's own title may give away its answer.
             Screen::Session(Form::Guided | Form::Lecture) => guided::term(model),
             Screen::Session(Form::Lab) => model.title(),
             _ => "",

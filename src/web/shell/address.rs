@@ -1,4 +1,4 @@
-//! The page's address in the browser. [`Route`] reads and writes fragments.
+//! Access to the page's URL and the browser history. [`Route`] parses and formats the fragments.
 
 use std::cell::RefCell;
 
@@ -11,11 +11,12 @@ use crate::kit::split::{Later, SplitPoint, split};
 use crate::kit::{dom, entry, frame, storage};
 use crate::shell::{form, library};
 
-/// The stored setting that names the step whose run is the session's, while that is another scene than the lesson's.
+/// The storage key that names the current lesson step and its scene, while that step uses a scene other than
+/// its lesson's.
 pub const BORROWED: &str = "step-of-scene";
 
 thread_local! {
-    /// The fragment that the page read or wrote last.
+    /// The URL fragment that the page last read or wrote.
     static SEEN: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
@@ -23,30 +24,32 @@ fn hash() -> String {
     window().location().hash().unwrap_or_default()
 }
 
-/// The [`fragment`]. Marks it as read, so that [`has_changed`] is false.
+/// Returns the current [`fragment`] and marks it as read, so that [`has_changed`] returns false.
 pub fn take() -> String {
     SEEN.set(hash());
     fragment()
 }
 
-/// Whether the address has a fragment that has yet to be taken. `hashchange` comes only some time after the change.
+/// Returns whether the URL fragment has changed since the page last read or wrote it. This detects a change
+/// before `hashchange` fires.
 pub fn has_changed() -> bool {
     SEEN.with_borrow(|seen| *seen != hash())
 }
 
-/// What stands behind the address's `#`, with it; empty if there is nothing, or the name of a place in the page.
+/// Returns the URL fragment, including `#`. Returns an empty string if there is none, or if it is merely an
+/// in-page anchor.
 pub fn fragment() -> String {
     let fragment = hash();
     let is_anchor = || dom::by_id(&fragment[1..]).is_some() && matches!(parse(&fragment), Route::Link(_));
     if fragment.len() < 2 || is_anchor() { String::new() } else { fragment }
 }
 
-/// What a fragment names, among the lessons that are known so far.
+/// Parses a URL fragment into a route, recognising only the lessons that are known so far.
 pub fn parse(fragment: &str) -> Route {
     Route::parse(fragment, &library::known)
 }
 
-/// The same, after fetching the lesson where that is needed to tell.
+/// Parses a URL fragment into a route, first fetching the lesson if the result depends on it.
 pub async fn resolve(fragment: &str) -> Route {
     if let Some(id) = Route::unknown_lesson(fragment, &library::known) {
         library::look_for(id).await;
@@ -60,7 +63,7 @@ pub async fn resolve(fragment: &str) -> Route {
     }
 }
 
-/// Whether only the lesson's text tells where this leads.
+/// Returns whether the lesson's file must be loaded in order to resolve `route`.
 pub fn depends_on_text(route: &LessonRoute) -> bool {
     route.run.is_some() || route.may_have_moved()
 }
@@ -75,7 +78,7 @@ split! { session:
                 route.follow_move(&lesson.ids);
             }
             match &route.run {
-                // Only the Lab can show a run that its step has no use for.
+                // Only the Lab can show a linked run that the step itself does not use.
                 Some(run) if !form::wants_guided() && !frame::is_embedded() && !is_played(&route).await => {
                     Route::Link(format!("#{run}"))
                 }
@@ -85,7 +88,8 @@ split! { session:
     }
 }
 
-/// What the address names, if it has changed while the page was starting and nothing listened.
+/// Returns the new route if the URL fragment has changed from `first` during start-up, when no listener was
+/// installed yet.
 pub async fn changed_since(first: &str) -> Option<Route> {
     let (mut seen, mut route) = (first.to_owned(), None);
     while fragment() != seen {
@@ -95,20 +99,20 @@ pub async fn changed_since(first: &str) -> Option<Route> {
     route
 }
 
-/// Whether the step goes on from a run that its address gives.
+/// Returns whether the route's step is interactive, and so can resume from a run in its URL.
 async fn is_played(route: &LessonRoute) -> bool {
     let Ok(lesson) = library::load(route.id).await else { return false };
     let place = route.step.as_ref().and_then(|name| lesson.ids.nearest(name));
     place.is_some_and(|place| matches!(lesson.kind(place), StepKind::Game { .. } | StepKind::ByHand { .. }))
 }
 
-/// Whether the page is the single HTML file, opened from a disk.
+/// Returns whether the page is the single-file build, opened from disk.
 pub fn is_file() -> bool {
     window().location().protocol().is_ok_and(|protocol| protocol == "file:")
 }
 
-/// The page's address without query and fragment. Of a file it is the name alone: its folder is private, and is
-/// another on every computer.
+/// Returns the page's URL without query and fragment. For a local file it returns only the file name, because
+/// the folder is private and differs between computers.
 pub fn base() -> String {
     let location = window().location();
     let path = location.pathname().unwrap_or_default();
@@ -118,40 +122,42 @@ pub fn base() -> String {
     }
 }
 
-/// A whole address with this fragment.
+/// Returns the page's full URL with the given fragment.
 pub fn whole(fragment: &str) -> String {
     base() + &window().location().search().unwrap_or_default() + fragment
 }
 
-/// Goes to a fragment as a link does, but in a frame without a new entry of the history.
+/// Navigates to `fragment` as a link would. In an iframe, no history entry is added.
 pub fn go(fragment: &str) {
     let location = window().location();
     let _ = if frame::is_framed() { location.replace(&whole(fragment)) } else { location.set_hash(fragment) };
 }
 
-/// Writes the address of a screen that has its own, in place of `now`. An address that has yet to be opened stays.
+/// Changes the URL from the route `now` to a screen's route `wanted`, unless a navigation is still waiting to
+/// be handled.
 pub fn write_screen(now: &Route, wanted: &Route) {
     if !has_changed() && now != wanted && (now, wanted) != (&Route::Start, &Route::Front) {
-        // An edit takes a linked figure out of the address, so that a reload shows the edit.
-        // A puzzle's moves and the choice of the first puzzle get no entry of their own either.
+        // Editing a linked figure removes it from the URL, so that a reload shows the edit. Neither that, nor
+        // a puzzle's moves, nor the choice of the first puzzle adds a history entry.
         let is_same_entry =
             matches!((now, wanted), (Route::Draw(_), Route::Draw(_)) | (Route::Step(_), Route::Step(_)));
         write(wanted, is_same_entry);
     }
 }
 
-/// Takes the fragment out of the address without going anywhere.
+/// Removes the fragment from the URL without navigating.
 pub fn forget() {
     write(&Route::Start, true);
 }
 
-/// The step in which the stored session was left and its scene, if that is another than the one of its lesson's id.
+/// Returns the step in which the stored session was left and that step's scene, if the scene differs from the
+/// lesson's own.
 pub fn borrowed() -> Option<(String, String)> {
     storage::setting(BORROWED)?.split_once(' ').map(|(step, scene)| (step.to_owned(), scene.to_owned()))
 }
 
-/// Writes a route into the present entry of the browser's history, or into a new one. A frame shares its history with the
-/// host page, and adds no entry to it.
+/// Writes `route` to the current history entry, or pushes a new one. An iframe never pushes, because it
+/// shares its history with the host page.
 pub fn write(route: &Route, is_same_entry: bool) {
     let Ok(history) = window().history() else { return };
     let (state, address) = (entry::all(), whole(&route.to_fragment()));
@@ -162,7 +168,7 @@ pub fn write(route: &Route, is_same_entry: bool) {
     SEEN.set(hash());
 }
 
-/// A link within the site. From an embedded page it opens a tab.
+/// Builds a link within the site. In an embedded page it opens a new tab.
 pub fn link(is_embedded: bool, fragment: &str) -> El {
     match is_embedded {
         true => el("a").attrs(&[("href", &(base() + fragment)), ("target", "_blank")]),

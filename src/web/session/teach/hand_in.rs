@@ -1,4 +1,5 @@
-//! The learner's work between the browser's storage and a hand-in: keeping evidence, collecting it all, and restoring.
+//! Moves the learner's work between browser storage and hand-in files: saves the evidence of solved steps,
+//! collects all work, and restores it.
 
 mod backup;
 mod challenges;
@@ -19,28 +20,31 @@ use crate::session::lesson::guided;
 use crate::session::page::{Page, solved};
 use crate::shell::library;
 
-/// The setting that holds the learner's name.
+/// The storage key for the learner's name.
 pub const NAME: &str = "name";
 
-/// The setting that holds the student number.
+/// The storage key for the student number.
 pub const NUMBER: &str = "student-number";
 
-/// How the settings of first answers begin. `LESSON/STEP` follows.
+/// The prefix of the storage keys for the learner's first answer to each step. `LESSON/STEP` follows it.
 const FIRST: &str = "first-";
 
-/// How the settings begin that list what was restored from a hand-in. The name on that hand-in follows.
+/// The prefix of the storage keys that list what was restored from a hand-in. The name on that hand-in
+/// follows it.
 const RESTORED: &str = "restored-";
 
-/// The setting that says that the [`forced`] question was answered with all its answers on offer.
+/// The storage key that records that the [`forced`] question was answered with all of its choices available.
 const UNFORCED: &str = "unforced";
 
-/// The kinds of an exercise's settings: the editor's text, the text that passed, and two marks.
+/// The prefixes of an exercise's storage keys: the editor's code, the code that passed, and the flags for
+/// solved and solution shown.
 const DRAFT: &str = "write";
 const PASSED: &str = "passed";
 const SOLVED: &str = "solved";
 const SHOWN: &str = "shown";
 
-/// Each step has a setting of its own, so that a tab with older progress cannot erase another's evidence.
+/// Returns the storage key for a step's evidence. Each step has its own key, so that a tab with older
+/// progress cannot erase another tab's evidence.
 fn evidence_key(lesson: &str, step: &str) -> String {
     format!("evidence-{lesson}/{step}")
 }
@@ -53,7 +57,7 @@ fn store_result(key: &str, value: &str) {
     storage::set_setting(key, value);
 }
 
-/// Adds the stored first answers, which win over those of this tab.
+/// Loads the stored first answers into `progress`. They override this tab's answers.
 fn load_first_answers(progress: &mut Progress) {
     for name in storage::names(FIRST) {
         let first = storage::setting(&[FIRST, &name].concat()).filter(|it| !it.is_empty());
@@ -63,7 +67,8 @@ fn load_first_answers(progress: &mut Progress) {
     }
 }
 
-/// Adds the stored evidence and first answers to progress that was read from the storage.
+/// Loads the stored evidence and first answers into `progress`, whose steps have already been read from
+/// storage.
 pub fn load_evidence(progress: &mut Progress) {
     load_first_answers(progress);
     for lesson in progress.lessons().map(str::to_owned).collect::<Vec<_>>() {
@@ -81,7 +86,7 @@ pub fn load_evidence(progress: &mut Progress) {
     }
 }
 
-/// Stores the evidence of the present step whenever it changes, and its first answer once.
+/// Installs effects that save the current step's evidence whenever it changes, and its first answer once.
 pub fn watch(page: Page) {
     let first = page.part(|model| {
         let (lesson, step) = (model.lesson_id(), model.guide().step_id());
@@ -96,7 +101,7 @@ pub fn watch(page: Page) {
     let mut last_key = String::new();
     follow(move || {
         let (key, evidence) = present.get();
-        // On entering a step, what another tab has stored since is the newer.
+        // On entering a step, do not overwrite storage: another tab may have saved newer evidence.
         let is_new =
             storage::setting(&key).is_none_or(|stored| key == last_key && !Best::beats(&stored, &evidence));
         if !evidence.is_empty() && is_new {
@@ -106,7 +111,7 @@ pub fn watch(page: Page) {
     });
 }
 
-/// Stores the result of a step that need not be the present one.
+/// Saves the progress and evidence of a lesson step, which need not be the current one.
 pub fn store_step(page: Page, lesson: &str, step: &str) {
     page.read(|model| {
         let progress = &model.guide().progress;
@@ -119,7 +124,7 @@ pub fn store_step(page: Page, lesson: &str, step: &str) {
     page.solved.update(|_| ());
 }
 
-/// All work of this browser, that of other tabs included.
+/// Collects all of the learner's work in this browser, including that of other tabs.
 pub fn collect(page: Page) -> HandIn {
     let mut work = stored();
     let of_tabs = std::mem::replace(&mut work.progress, page.read(|model| model.guide().progress.clone()));
@@ -128,7 +133,7 @@ pub fn collect(page: Page) -> HandIn {
     work
 }
 
-/// The hand-in for the present course.
+/// Builds the learner's hand-in for the current course.
 pub async fn of_course(page: Page) -> HandIn {
     let (course, mut work) = (tasks::course(page).await, collect(page));
     work.course = Some(tasks::named(course, &work.progress).await);
@@ -143,7 +148,8 @@ pub async fn of_course(page: Page) -> HandIn {
     work
 }
 
-/// Notes whose file is restored, for later hand-ins with the same lessons or exercises.
+/// Records whose hand-in is being restored, so that later hand-ins with the same lessons or exercises can
+/// report it.
 pub fn note_restored(work: &HandIn) {
     for name in work.restored_from.iter().chain([&work.name]).filter(|name| !name.is_empty()) {
         let key = [RESTORED, name].concat();
@@ -154,13 +160,13 @@ pub fn note_restored(work: &HandIn) {
     }
 }
 
-/// The ids of a hand-in's lessons and exercises.
+/// Returns the ids of the lessons and exercises in a hand-in.
 fn subjects(work: &HandIn) -> Vec<&str> {
     let lessons = work.progress.lessons().chain(work.drafts.iter().map(|draft| draft.lesson.as_str()));
     lessons.chain(work.programs.iter().map(|program| program.exercise.as_str())).collect()
 }
 
-/// The work in the browser's storage.
+/// Reads the learner's work from browser storage.
 pub fn stored() -> HandIn {
     let mut work = HandIn::default();
     (work.name, work.student_number) = identity::get();
@@ -172,7 +178,7 @@ pub fn stored() -> HandIn {
     work
 }
 
-/// Replaces all work of this browser by a hand-in. No lesson may be open yet.
+/// Replaces all work in this browser with `work`. Must be called before any lesson is opened.
 pub fn replace(page: Page, work: HandIn) {
     for kind in ["progress", "evidence", "first", PASSED, SOLVED, SHOWN].map(|kind| format!("{kind}-")) {
         storage::names(&kind).iter().for_each(|name| storage::forget_setting(&format!("{kind}{name}")));
@@ -184,7 +190,8 @@ pub fn replace(page: Page, work: HandIn) {
     merge(page, work, &[]);
 }
 
-/// Puts a text into an exercise's editor. The editor offers to bring back the one that was there.
+/// Stores `text` as an exercise's draft, and keeps the previous draft so that the editor can offer to restore
+/// it.
 pub fn set_draft(exercise: &str, text: &str) {
     let name = format!("{DRAFT}-{exercise}");
     storage::set_setting(&format!("{name}-before"), &storage::setting(&name).unwrap_or_default());
@@ -205,9 +212,11 @@ fn editor_text(program: &Program) -> &str {
     if program.draft.is_empty() { &program.passed } else { &program.draft }
 }
 
-/// Adds a hand-in to the work of this browser. Returns the exercises whose text stays as it is here, with the file's text.
+/// Merges a hand-in into this browser's work. Where an exercise's code conflicts, the local code is kept, and
+/// the exercise id and the hand-in's code are returned.
 pub async fn restore(page: Page, work: HandIn) -> Vec<(String, String)> {
-    // Progress from before a lesson changed names its steps differently, and only the lesson can pair them.
+    // Progress from an older version of a lesson has different step ids, and the lesson is needed to match
+    // them up.
     let own = collect(page).progress;
     let differs = |id: &&str| own.way(id).steps > 0 && own.steps(id) != work.progress.steps(id);
     let mut changed = Vec::new();
@@ -217,7 +226,8 @@ pub async fn restore(page: Page, work: HandIn) -> Vec<(String, String)> {
     merge(page, work, &changed)
 }
 
-/// The same, with the lessons at hand that pair the steps.
+/// Merges a hand-in into this browser's work and returns the conflicting exercises. The `changed` lessons are
+/// used to match old step ids with new ones.
 fn merge(page: Page, work: HandIn, changed: &[StagedLesson]) -> Vec<(String, String)> {
     let HandIn { name, student_number, progress, programs, drafts, backup, .. } = work;
     let restored: Vec<String> = progress.lessons().map(str::to_owned).collect();

@@ -1,7 +1,8 @@
-//! The page inside the SCORM package: resumes from the platform's record, and reports to the launch page.
+//! The page's side of a SCORM package, which resumes from the learning platform's record and reports progress
+//! to the launch page.
 //!
-//! Work is stored by learner and attempt. Each launch begins with the platform's record; what else the browser holds is only
-//! offered.
+//! Work is stored per learner and attempt. Each launch starts from the platform's record, and any other work
+//! in the browser is only offered for restoring.
 
 mod unsent;
 
@@ -21,10 +22,11 @@ use crate::session::page::Page;
 use crate::session::teach::hand_in;
 use crate::shell::library;
 
-/// The tasks of each lesson, and their ids.
+/// For each lesson, its graded tasks and their step ids.
 type Tasks = Vec<(points::Tasks, Vec<String>)>;
 
-/// Resumes from the platform's record, and reports every change, if this is the SCORM package.
+/// In a SCORM package, restores the learning platform's record and then reports every change. Does nothing
+/// elsewhere.
 pub fn watch(page: Page) {
     let Some(suspended) = text("suspended") else { return };
     let read = HandIn::unpack(&suspended);
@@ -32,7 +34,7 @@ pub fn watch(page: Page) {
         call("unreadable", &[]);
     }
     let (mut record, own) = (read.unwrap_or_default(), hand_in::stored());
-    // Personal problems follow from the name under which they were solved.
+    // Personalised problems are generated from the name under which they were solved.
     let recorded = record.clone();
     record.name = text("name").unwrap_or_default();
     if problems::foreign(&record).len() > problems::foreign(&recorded).len() {
@@ -62,7 +64,7 @@ pub fn watch(page: Page) {
             None => call("unscored", &[]),
         }
     });
-    // What was typed in an exercise is reported when the learner turns away.
+    // Report the code typed in an exercise when the window loses the focus or is hidden.
     for (target, event) in [(window().into(), "blur"), (document().into(), "visibilitychange")] {
         let (target, send): (web_sys::EventTarget, _) = (target, send.clone());
         dom::listen(&target, event, move |_: web_sys::Event| send());
@@ -80,18 +82,20 @@ pub fn watch(page: Page) {
         page.writing.track();
         page.solved.track();
         let send = send.clone();
-        // The launch page reads the place from the address, which is written in the same round of effects.
+        // The launch page reads the learner's position from the URL, which is written in the same round of
+        // effects.
         dom::when_settled(move || send());
     });
 }
 
-/// The ids of the package's lessons, without those that the learner dropped on the page.
+/// Returns the ids of the package's lessons, excluding any that the learner dropped on the page.
 async fn lesson_ids() -> Vec<&'static str> {
     let parts = library::course().await.parts.iter().filter(|part| part.id != Part::DROPPED);
     parts.flat_map(|part| part.topics).map(|topic| topic.id).collect()
 }
 
-/// `None` if a lesson does not load, since leaving it out would raise the score.
+/// Loads the tasks of all the package's lessons. Returns `None` if any lesson fails to load, because omitting
+/// it would inflate the score.
 async fn count_tasks() -> Option<Tasks> {
     let mut all = Tasks::new();
     for id in lesson_ids().await {
@@ -106,7 +110,8 @@ async fn count_tasks() -> Option<Tasks> {
     Some(all)
 }
 
-/// A line for each lesson that counts: its id, points, possible points, tasks answered, steps done, wrong answers and steps.
+/// Formats one line per scored lesson: its id, points, maximum points, tasks answered, steps completed, wrong
+/// answers and total steps.
 fn scores(course: Course, tasks: &Tasks, progress: &Progress) -> String {
     let line = |(tasks, ids): &(points::Tasks, Vec<String>)| {
         let lesson = tasks.lesson;
@@ -117,14 +122,15 @@ fn scores(course: Course, tasks: &Tasks, progress: &Progress) -> String {
             (way.done.iter().filter(is_task).count(), way.missed.iter().filter(is_task).count());
         let (points, of) =
             tasks.earlier(progress, true).map_or((points, ids.len()), |earlier| (earlier.points, earlier.of));
-        // A point may be for a retired step.
+        // A point may have been earned in a step that has since been retired.
         let answered = answered.max(points);
         let line = format!("{lesson} {points} {of} {answered} {} {wrong} {}\n", way.done.len(), way.steps);
         (lesson, points == of, line)
     };
     let mut lines: Vec<_> = tasks.iter().map(line).collect();
     if !course.is_listed {
-        // A platform overwrites the score, so a new lesson that is half done would cost full marks.
+        // A platform overwrites the score, so a half-finished new lesson would cost the learner their full
+        // marks.
         let (added, uncounted) = (added::lessons(progress), added::uncounted(progress));
         let had_full_marks = lines.iter().all(|(lesson, is_full, _)| *is_full || added.contains(lesson));
         lines.retain(|(lesson, is_full, _)| !uncounted.contains(lesson) && (*is_full || !had_full_marks));

@@ -1,6 +1,8 @@
-//! The panel of *Make a course*: the element `course-maker`, which `www/maker.js` defines and which is loaded at first use.
+//! The *Make a course* panel. It is the custom element `course-maker`, which is defined in `www/maker.js` and
+//! loaded on first use.
 //!
-//! That script lists the attributes, children and events between the two. This end stores the draft and supplies the texts.
+//! That script documents the element's attributes, children and events. This side stores the draft course and
+//! supplies the texts.
 
 use lightcone_app::Model;
 use lightcone_app::hand_in::points::Tasks;
@@ -18,10 +20,10 @@ use crate::session::page::Page;
 use crate::session::teach::hand_in::tasks;
 use crate::shell::library::{self, dropped, made};
 
-/// The panel's script, beside the page.
+/// The path of the course maker's script, relative to the page.
 const SCRIPT: &str = "maker.js";
 
-/// The texts that the script shows.
+/// The keys of the UI strings that the course maker's script displays.
 const WORDS: [&str; 32] = [
     "maker.title",
     "maker.title-hint",
@@ -57,12 +59,13 @@ const WORDS: [&str; 32] = [
     "maker.replace-asks",
 ];
 
-/// The built-in lesson of an id, or the problem set that it repeats.
+/// Returns the built-in lesson with this `id`, or the original problem set if `id` names a repetition of one.
 fn built_in(id: &str) -> Option<&'static Topic> {
     syllabus::find(id).or_else(|| Some(sets::origin(id)?.0))
 }
 
-/// The lessons that are not built in or replace a built-in one: those of the site's list, then the dropped ones.
+/// Returns the lessons that are not built in or that replace a built-in one: first those in the site's list,
+/// then those dropped on the page.
 pub fn own_topics(course: Course) -> Vec<&'static Topic> {
     let is_own = |part: &Part, topic: &Topic| {
         part.id == Part::DROPPED || !derived::is_built_in(topic.id) && dropped::text(topic.id).is_none()
@@ -70,7 +73,8 @@ pub fn own_topics(course: Course) -> Vec<&'static Topic> {
     course.parts.iter().flat_map(|part| part.topics.iter().filter(move |topic| is_own(part, topic))).collect()
 }
 
-/// The panel, with a chooser for own files. It takes effect once [`start`] has put it into the page.
+/// Builds the course maker panel, with `chooser` for the teacher's own files. It becomes active once
+/// [`start`] has added it to the page.
 pub fn panel(page: Page, chooser: El) -> El {
     let course = page.read(Model::course);
     let (own, draft) = (own_topics(course), RwSignal::new(made::draft()));
@@ -117,7 +121,8 @@ pub fn panel(page: Page, chooser: El) -> El {
         .child(el("p").class("maker-length").text_by(summary))
 }
 
-/// Gives the panel the texts of the course's own lessons, and adds it to `section`, which holds the lessons' checkboxes.
+/// Loads the course's custom lessons into `panel`, and appends it to `section`, which holds the lessons'
+/// checkboxes.
 pub async fn start(course: Course, mut panel: El, section: El) {
     for topic in own_topics(course) {
         let text = library::text(topic.id).await.ok();

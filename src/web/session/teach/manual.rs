@@ -1,4 +1,5 @@
-//! The manual in the page: its list on *Teach*, and one guide. The build writes their files, with ids and addresses.
+//! The manual inside the page: the list of guides on *Teach*, and the view of one guide. The build generates
+//! their files, including heading ids and links.
 
 use lightcone_app::route::{Route, Teaching};
 use lightcone_course::lesson::sanitize;
@@ -11,7 +12,7 @@ use crate::kit::words::say;
 use crate::kit::{dom, texts};
 use crate::shell::address;
 
-/// The list of guides.
+/// Builds the list of the manual's guides.
 pub fn list() -> El {
     let links = el("div");
     let own = links.clone();
@@ -24,7 +25,7 @@ pub fn list() -> El {
     el("section").class("teach-guides").child(el("h2").text(say!("guide.list"))).child(links)
 }
 
-/// A guide, scrolled to one of its sections if that is not empty.
+/// Builds the page for the guide `name`, scrolled to `section` unless that is empty.
 pub fn guide(name: String, section: String, title: El) -> El {
     let (text, contents) = (el("div").class("prose").text(say!("guide.loading")), el("ul"));
     let back = el("a").attr("href", &Route::Teach(Teaching::Plan).to_fragment()).text(say!("front.teach"));
@@ -64,7 +65,8 @@ pub fn guide(name: String, section: String, title: El) -> El {
     main
 }
 
-/// The picture with which a guide opens, and the text behind it. The styles reserve its room while it loads.
+/// If a guide starts with an image, returns that image and the remaining Markdown. The CSS reserves the
+/// image's space while it loads.
 fn opening_picture(markdown: &str) -> Option<(El, &str)> {
     let (line, rest) = markdown.trim_start().split_once('\n')?;
     let (description, name) =
@@ -79,18 +81,20 @@ fn opening_picture(markdown: &str) -> Option<(El, &str)> {
     Some((image, rest))
 }
 
-/// The present address of a section that has moved or been renamed.
+/// Returns the current URL fragment of a guide section that has been moved or renamed.
 async fn moved_to(name: &str, section: &str) -> Option<String> {
     let (moved, former) = (texts::if_there("guides/moved.txt").await?, format!("{name}/{section} "));
     moved.lines().find_map(|line| line.strip_prefix(&former)).map(|place| format!("#teach/guide/{place}"))
 }
 
-/// A heading's id is its address, so that the browser scrolls there when the address stays the same.
+/// Returns a heading's element id. It equals the section's URL fragment, so the browser scrolls there even if
+/// the URL does not change.
 fn id_of(name: &str, section: &str) -> String {
     format!("teach/guide/{name}/{section}")
 }
 
-/// A guide's text, whose sections are added to `contents`. It may come from a translator, so it is sanitised.
+/// Renders a guide as HTML, and adds links to its sections to `contents`. The Markdown is sanitised because
+/// it may come from a translator.
 fn html(name: &str, markdown: &str, contents: &El) -> String {
     let mut pieces =
         sanitize::marked_with(markdown, Options::ENABLE_TABLES | Options::ENABLE_HEADING_ATTRIBUTES);
@@ -113,7 +117,7 @@ fn html(name: &str, markdown: &str, contents: &El) -> String {
             _ => {}
         }
     }
-    // What scrolls sideways must be reachable by keys.
+    // Elements that scroll horizontally must be reachable by keyboard.
     sanitize::render(&pieces)
         .replace("<pre>", "<pre tabindex=\"0\">")
         .replace("<table>", "<table tabindex=\"0\">")

@@ -1,4 +1,5 @@
-//! Lessons and lists that are dropped on the page: lints and opens them, and keeps the session's course up to date.
+//! Lints and opens the lesson files and course lists that are dropped on the page, and keeps the session's
+//! course up to date.
 
 use lightcone_app::hand_in::courses::Scope;
 use lightcone_app::route::{Route, Teaching};
@@ -21,8 +22,8 @@ use crate::shell::library::dropped::{self, Linted};
 use crate::shell::library::{self, made};
 use crate::shell::{address, navigation};
 
-/// Lints files and keeps those that can be shown. A list, and on the page *Teach* any lesson, goes into *Make a course*.
-/// Elsewhere a single lesson is opened at once.
+/// Lints dropped files and stores the usable ones. A course list, or any lesson dropped on the *Teach* page,
+/// goes into *Make a course*. Elsewhere, a single lesson is opened immediately.
 pub async fn take(page: Page, files: Vec<File>) {
     let mut all = Vec::new();
     for file in &files {
@@ -33,7 +34,7 @@ pub async fn take(page: Page, files: Vec<File>) {
     if is_for_maker {
         let sound = all.iter().filter(|(report, _)| !has_list && !report.has_errors());
         sound.filter_map(|(_, id)| *id).for_each(made::add);
-        // The course comes first, or the page would be shown with the new lessons missing.
+        // Update the course first, or the page would be shown without the new lessons.
         let course = library::course().await;
         page.change(|model| model.set_course(course));
         navigation::open(page.host, Route::Teach(Teaching::Plan));
@@ -100,7 +101,7 @@ pub fn open(page: Page, id: &str) {
     navigation::open(page.host, address::parse(&format!("#{id}")));
 }
 
-/// Forgets a lesson's text. Its progress stays, for when the file is dropped again.
+/// Removes a dropped lesson. Its progress is kept, in case the file is dropped again.
 pub fn remove(page: Page, id: &'static str) {
     dropped::forget(id);
     page.remarks.update(|remarks| remarks.retain(|remark| !matches!(remark, Remark::Dropped(_))));
@@ -116,12 +117,13 @@ pub fn remove(page: Page, id: &'static str) {
     update_course(page);
 }
 
-/// The grader's course, and which hand-ins it applies to. On the page *Teach* it is the draft, unless this site is an assignment.
+/// Returns the course to grade against, and the hand-ins to which it applies. On the *Teach* page this is the
+/// draft course, unless the site is an assignment.
 pub async fn graded() -> (Course, Scope) {
     let (course, draft) = (library::course().await, made::draft());
     let is_made = is_on_teach() && !course.is_assignment() && !draft.entries.is_empty();
     match (is_made, course.is_listed) {
-        // The draft may be next week's already.
+        // The draft may already be for a later assignment.
         (true, _) => (library::course_of(&draft, &[]).await, Scope::Unnamed),
         (false, true) => (course, Scope::All),
         (false, false) => (course, Scope::BuiltIn),
@@ -132,7 +134,8 @@ fn is_on_teach() -> bool {
     address::parse(&address::fragment()) == Route::Teach(Teaching::Plan)
 }
 
-/// Gives the model the present course, and tells of the lines of the list that were left out.
+/// Loads the current course into the model, and shows a notice for each line of the course list that was
+/// skipped.
 pub fn update_course(page: Page) {
     spawn_local(async move {
         let (course, list) = (library::course().await, library::list().await);
@@ -140,7 +143,7 @@ pub fn update_course(page: Page) {
             page.change(|model| {
                 model.set_course(course);
                 for problem in &list.problems {
-                    // The list of a link has no lines.
+                    // A course list that comes from a link has no line numbers.
                     model.notice(match problem.line {
                         0 => format!("{}.", problem.text),
                         _ => format!("{}, {problem}.", List::FILE),

@@ -1,4 +1,5 @@
-//! A lesson as a worksheet or as its key: a white sheet on the screen, which prints without the page around it.
+//! Renders a lesson as a worksheet or an answer key. It appears as a white sheet on screen, and prints
+//! without the surrounding page.
 
 use std::cell::Cell;
 use std::time::Duration;
@@ -20,18 +21,18 @@ use crate::session::lab::matrix::count::Counting;
 use crate::session::lesson::guided::matrix;
 use crate::shell::{address, library};
 
-/// How often it is checked whether a table has been measured.
+/// The interval between checks of whether a step's table has been measured.
 const POLL: Duration = Duration::from_millis(100);
 
-/// How many lines there are to write on.
+/// The number of blank lines for a written answer.
 const LINES: usize = 4;
 
 thread_local! {
-    /// How many variants are printed. A worksheet and its key share it.
+    /// The number of variants to print, shared between a worksheet and its answer key.
     static VARIANTS: Cell<usize> = const { Cell::new(1) };
 }
 
-/// What a print is called.
+/// Returns the display name of a printout: worksheet or answer key.
 pub fn name(print: Print) -> &'static str {
     match print {
         Print::Worksheet => say!("paper.worksheet"),
@@ -39,13 +40,15 @@ pub fn name(print: Print) -> &'static str {
     }
 }
 
-/// The prints that a course offers of a lesson. An assignment has no key, except of a file that was dropped here.
+/// Returns the printouts that `course` offers for a lesson. An assignment offers no answer key, except for a
+/// file dropped on this page.
 pub fn prints(course: Course, id: &str) -> &'static [Print] {
     let has_key = !course.is_assignment() || library::dropped::text(id).is_some();
     if has_key { &[Print::Worksheet, Print::Key] } else { &[Print::Worksheet] }
 }
 
-/// The sheet below the links to the other print. `title` is its empty heading.
+/// Builds the page with a lesson's printout, below a bar that links to the other printout. `title` is an
+/// empty heading to fill in.
 pub fn paper(course: Course, id: String, print: Print, title: El) -> El {
     let (wanted, has_variants, whole) =
         (RwSignal::new(VARIANTS.get()), RwSignal::new(false), RwSignal::new(0_u32));
@@ -72,12 +75,12 @@ pub fn paper(course: Course, id: String, print: Print, title: El) -> El {
     })
 }
 
-/// What the sheets of all variants share.
+/// The state shared by the sheets of all variants.
 #[derive(Clone, Copy)]
 struct Sheets {
     print: Print,
     has_variants: RwSignal<bool>,
-    /// A bit for each variant whose sheet is whole.
+    /// A bit mask of the variants whose sheets are complete.
     whole: RwSignal<u32>,
 }
 
@@ -93,7 +96,7 @@ fn chooser(wanted: RwSignal<usize>) -> El {
 }
 
 fn sheet(Sheets { print, has_variants, whole }: Sheets, id: String, variant: usize, title: El) -> El {
-    // Says what is missing; empty once the sheet is whole.
+    // A progress or error message, which is empty once the sheet is complete.
     let status = RwSignal::new(say!("paper.wait").to_owned());
     let kind = el("p").class("paper-kind").text(name(print));
     let says = el("p").class("paper-status").attr("role", "status").text_by(move || status.get());
@@ -101,7 +104,7 @@ fn sheet(Sheets { print, has_variants, whole }: Sheets, id: String, variant: usi
     let sheet = el("article").class("paper").child(head.clone()).child(says);
     let (own, owner) = (sheet.clone(), Owner::current().unwrap_or_default());
     spawn_local(async move {
-        // The site's list may not have come yet.
+        // Check again, because the site's lesson list may not have been loaded before.
         if !prints(library::course().await, &id).contains(&print) {
             let _ = title.text(name(print));
             return drop(status.try_set(say!("paper.no-key").to_owned()));
@@ -113,7 +116,7 @@ fn sheet(Sheets { print, has_variants, whole }: Sheets, id: String, variant: usi
                 return drop(status.try_set(say!("lesson.failed", why)));
             }
         };
-        // A built-in lesson's own title may tell its answer.
+        // A built-in lesson's own title may give away its answer.
         let _ =
             title.text(syllabus::find(&id).map_or(lesson.lesson.title.as_str(), |topic| titles::term(topic)));
         let is_in_order =
@@ -127,7 +130,7 @@ fn sheet(Sheets { print, has_variants, whole }: Sheets, id: String, variant: usi
             }
         }
         for (place, name) in lesson.ids.all().iter().enumerate() {
-            // A step may take long to run, so the page gets a turn before each. It may have been left by then.
+            // A step may be slow to run, so yield to the browser before each. The user may have left by then.
             texts::rest(Duration::ZERO).await;
             if status.is_disposed() {
                 return;
@@ -135,7 +138,7 @@ fn sheet(Sheets { print, has_variants, whole }: Sheets, id: String, variant: usi
             let problem = variants::problem(&lesson, place, print, variant);
             let printed = match problem {
                 Some(problem) => Ok(Some(problem)),
-                // Reading a lesson does not run a puzzle's programs.
+                // Loading a lesson does not run a puzzle's programs, so they may still need admitting.
                 None => admitting(|| paper::step(&lesson, place, print)).await,
             };
             let printed = match printed {
@@ -146,7 +149,7 @@ fn sheet(Sheets { print, has_variants, whole }: Sheets, id: String, variant: usi
             let counting = owner.with(|| counting(&printed, print));
             let link = printed_address(&format!("#{id}/{name}"));
             let sections = owner.with(|| sections(&printed, print, place, &link, counting));
-            // Any step may begin a page.
+            // Any step may end up at the top of a page.
             if let Some(letter) = letter.filter(|_| place > 0) {
                 let _ = sections[0].raw().prepend_with_node_1(running_head(letter, print).raw());
             }
@@ -161,7 +164,8 @@ fn sheet(Sheets { print, has_variants, whole }: Sheets, id: String, variant: usi
     sheet
 }
 
-/// The lines below the title.
+/// Builds the lines below a sheet's title: the lesson's URL and, on a worksheet, a line for the student's
+/// name.
 fn preamble(id: &str, print: Print) -> Vec<El> {
     let online = note(&say!("paper.online", address = printed_address(&format!("#{id}"))));
     match print {
@@ -172,13 +176,13 @@ fn preamble(id: &str, print: Print) -> Vec<El> {
     }
 }
 
-/// The variant, and on a worksheet a line for the name.
+/// Builds a page's running head: the variant's letter and, on a worksheet, a line for the student's name.
 fn running_head(letter: &str, print: Print) -> El {
     let name = (print == Print::Worksheet).then(|| el("span").text(say!("paper.name")));
     el("p").class("paper-running").child(el("b").text(&say!("paper.variant", letter))).maybe(name)
 }
 
-/// An address to type, with letters beyond ASCII as they are.
+/// Returns the full URL of `fragment` in a form that is easy to type, with non-ASCII characters unescaped.
 fn printed_address(fragment: &str) -> String {
     let address = address::whole(fragment);
     let decoded = js_sys::decode_uri(&address.replace("%25", "%2525"));
@@ -189,7 +193,7 @@ fn note(text: &str) -> El {
     el("p").class("paper-note").text(text)
 }
 
-/// Starts to measure the step's table, if it has one and this is the key.
+/// Starts measuring the step's table, if it has one and the answer key is being printed.
 fn counting(step: &PrintedStep, print: Print) -> Counting {
     let counting = Counting::new();
     match step.board.filter(|_| print == Print::Key).map(Matrix::of_board) {
@@ -203,7 +207,7 @@ fn counting(step: &PrintedStep, print: Print) -> Counting {
     counting
 }
 
-/// The program that a step introduces, and the step.
+/// Builds the printed sections for a step: any program that it introduces, its beats, and the step itself.
 fn sections(printed: &PrintedStep, print: Print, place: usize, link: &str, counting: Counting) -> Vec<El> {
     let program = program(printed, false, ["section", "h2"], say!("paper.program"));
     let beat =
@@ -218,13 +222,14 @@ fn sections(printed: &PrintedStep, print: Print, place: usize, link: &str, count
     sections
 }
 
-/// The whole program below a heading, if the step has one of this sort.
+/// Builds a headed listing of the step's whole program. Returns `None` if there is none, or if `is_challenge`
+/// does not match the step.
 fn program(step: &PrintedStep, is_challenge: bool, [frame, heading]: [&str; 2], title: &str) -> Option<El> {
     let lines = listing(&step.program).filter(|_| step.is_challenge == is_challenge)?;
     Some(el(frame).class("paper-program").child(el(heading).text(title)).child(lines))
 }
 
-/// Numbered lines, with an ellipsis where some are left out.
+/// Builds a code listing with line numbers, and an ellipsis where lines are omitted.
 fn listing(lines: &[PrintedLine]) -> Option<El> {
     let mut next = lines.first()?.number;
     let mut all = el("div").class("paper-listing");
@@ -279,7 +284,7 @@ fn step(step: &PrintedStep, print: Print, place: usize, link: &str, counting: Co
         .maybe(step.needs_screen.then(|| note(&say!("paper.more-online", address = link))))
 }
 
-/// The answers with a box each, as a list or a matrix.
+/// Builds a step's answer choices with a tick box each, as a list or a table.
 pub(super) fn choices(step: &PrintedStep) -> Option<El> {
     (!step.choices.is_empty()).then(|| match &step.matrix {
         Some(headings) => matrix::table(headings, step.choices.iter().map(|it| choice("div", it))),

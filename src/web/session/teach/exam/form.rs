@@ -14,12 +14,12 @@ use crate::screens::practice::exam::track_other_tabs;
 
 const ROOM_DRAFT: &str = "room-draft";
 
-/// What the form first offers.
+/// The problem kinds and points that the exam form selects by default.
 const FIRST_KINDS: [Kind; 4] = [Kind::Vector, Kind::Cut, Kind::History, Kind::RaftLogs];
 const FIRST_POINTS: u32 = 10;
 const FIRST_QUESTION_POINTS: u32 = 2;
 
-/// `removed` changes when an exam is removed.
+/// Builds the form for a new exam. `removed` must fire whenever an exam is removed.
 pub fn view(removed: RwSignal<()>) -> El {
     let first =
         storage::setting(ROOM_DRAFT).and_then(|text| RoomExam::read(&text).ok()).unwrap_or_else(|| {
@@ -114,7 +114,8 @@ fn questions(draft: RwSignal<RoomExam>) -> El {
     task(&title, FIRST_QUESTION_POINTS, move || draft.with(|it| it.question_points), set)
 }
 
-/// A checkbox and its points, which are `None` while it is not ticked.
+/// Builds a checkbox with a points field. `get` and `set` access the points, which are `None` while the box
+/// is unchecked.
 fn task(
     title: &str,
     first: u32,
@@ -130,12 +131,13 @@ fn task(
     let inputs = tick.cast::<HtmlInputElement>().zip(points.cast::<HtmlInputElement>());
     el("div").child(el("label").child(tick).text(title)).child(points).on("input", move |_: Event| {
         let Some((tick, points)) = &inputs else { return };
-        // The form is not submitted while a field is out of range.
+        // Clamping is harmless, because the form cannot be submitted while a field is out of range.
         set(tick.checked().then(|| (points.value_as_number() as u32).clamp(1, MAX_POINTS)));
     })
 }
 
-/// The newest stored exam that the draft may be a correction of. At another size its seeds give other problems.
+/// Returns the newest stored exam of which `draft` may be a correction: one with the same title and size. At
+/// another size, its seeds would generate different problems.
 fn earlier(draft: &RoomExam) -> Option<RoomExam> {
     super::numbers()
         .rev()
@@ -143,7 +145,8 @@ fn earlier(draft: &RoomExam) -> Option<RoomExam> {
         .find(|it| it.title == draft.title && it.size == draft.size)
 }
 
-/// Draws the seeds from the browser's cryptographic generator, unless it `keeps` those of the earlier exam.
+/// Creates and opens the exam. Its seeds come from the browser's cryptographic generator or, with `keeps`,
+/// from the earlier version of the exam.
 fn make(draft: RoomExam, keeps: bool) {
     let mut kept = earlier(&draft).filter(|_| keeps).unwrap_or_default().seeds.into_iter();
     let seeds = draft.seeds.iter().map(|_| kept.next().or_else(|| getrandom::u64().ok()));

@@ -1,25 +1,27 @@
-//! Divides a variant's sections into pages, each with its number and a line for the name.
+//! Splits an exam variant's sections into pages, each with a page number and a line for the student's name.
 //!
-//! Firefox and Safari print nothing in a page's margins, and no browser counts the pages of each variant apart.
+//! CSS cannot do this: Firefox and Safari print nothing in the page margins, and no browser numbers each
+//! variant's pages separately.
 
 use lightcone_app::paper::Print;
 
 use crate::kit::el::{El, el};
 use crate::kit::words::say;
 
-/// The height that a page offers below its running head, in pixels: 243 mm, which fits Letter as well as A4.
+/// The usable page height below the running head, in pixels. It equals 243 mm, which fits both Letter and A4.
 const PAGE: i32 = 918;
 
-/// Appends the pages to `sheet`, which must be rendered. `label` names the variant.
+/// Splits `sections` into pages and appends them to `sheet`, which must be rendered so that they can be
+/// measured. `label` names the variant.
 pub(super) fn append(sheet: &El, sections: Vec<El>, label: &str, print: Print) {
-    // On a screen the sheet has another width than on paper.
+    // Measure at the paper's width, which differs from the sheet's width on screen.
     let ruler = el("div").class("room-page room-ruler").children(sections.iter().cloned());
     let _ = sheet.clone().child(ruler.clone());
     let (mut pages, mut room) = (Vec::<Vec<El>>::new(), 0);
     for section in sections {
         let height = section.raw().scroll_height();
         match pages.last_mut() {
-            // The title never stands alone.
+            // Never leave the title alone on a page.
             Some(page) if height <= room || page.last().is_some_and(is_title) => page.push(section),
             _ => {
                 pages.push(vec![section]);

@@ -1,4 +1,4 @@
-//! The sheets of an exam's variants, or their keys. No page holds both.
+//! The printable sheets of an exam's variants, or their answer keys. The two never appear on the same page.
 
 use std::time::Duration;
 
@@ -27,7 +27,7 @@ pub fn view(number: u32, print: Print, title: El) -> El {
     let Some(exam) = stored(number) else {
         return main.child(bar).child(el("p").attr("role", "alert").text(say!("room.absent")));
     };
-    // Says what is missing; empty once the sheets are whole.
+    // `status` is a progress or error message, and is empty once the sheets are complete.
     let (status, only) = (RwSignal::new(say!("paper.wait").to_owned()), RwSignal::new(String::new()));
     let is_whole = move || status.with(String::is_empty);
     let tab = |other: Print| {
@@ -55,7 +55,7 @@ pub fn view(number: u32, print: Print, title: El) -> El {
         .maybe((exam.seeds.len() > 1).then_some(variants))
         .children([save(number, &exam), start.text(say!("paper.print"))]);
     let sheets = Vec::from_iter(letters().map(|letter| {
-        // A hidden sheet cannot be divided into pages.
+        // A hidden sheet cannot be measured for pagination.
         let is_hidden = move || is_whole() && only.with(|only| !only.is_empty() && only != letter);
         el("article").class("paper").has_by("hidden", is_hidden)
     }));
@@ -65,12 +65,12 @@ pub fn view(number: u32, print: Print, title: El) -> El {
         status.try_set(failure.map(|why| say!("lesson.failed", why)).unwrap_or_default());
     });
     let wait = el("p").attr("role", "status").has_by("hidden", is_whole);
-    // Always shown: a download can be cancelled, and the browser's menu prints too.
+    // Always shown, because the download can be cancelled, or bypassed by printing from the browser's menu.
     let warning = el("p").class("room-warning").text(say!("room.keep-file"));
     main.child(bar).child(warning).child(wait.text_by(move || status.get())).children(sheets)
 }
 
-/// Such as "Key · Variant B".
+/// Returns the label for a sheet's running head, such as "Key · Variant B".
 fn label(exam: &RoomExam, letter: &str, print: Print) -> String {
     let parts = [
         (print == Print::Key).then(|| name(print).to_owned()),
@@ -83,7 +83,8 @@ fn points(n: u32) -> El {
     el("span").class("room-points").text(&say!("room.points", n))
 }
 
-/// Adds the problems one at a time, so that the page stays responsive. It stops once `status` is disposed.
+/// Adds the problems to `sheets` one at a time, so that the page stays responsive. Stops early if `status` is
+/// disposed.
 async fn fill(exam: &RoomExam, print: Print, sheets: &[El], status: RwSignal<String>) -> Result<(), String> {
     let ending = match exam.question_points {
         Some(worth) => Some((library::load(ENDING.id).await?, worth)),
@@ -122,7 +123,7 @@ fn question(place: usize, step: &PrintedStep, worth: u32) -> El {
         .child(el("h2").child(heading).child(points(worth)))
         .child(prose("div", &step.text))
         .maybe(choices(step))
-        // A matrix leaves no room beside it.
+        // An answer table leaves no space for the picture beside it.
         .maybe(step.matrix.is_none().then(|| el("figure").html(&step.picture)))
         .maybe(key)
 }

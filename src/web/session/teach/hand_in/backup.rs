@@ -1,4 +1,4 @@
-//! Connects a hand-in's backup to the browser's storage, and tells the screens when one was restored.
+//! Connects a hand-in's backup to browser storage, and notifies the screens after a restore.
 
 use lightcone_app::hand_in::backup::{Backup, Store};
 

@@ -1,4 +1,5 @@
-//! Challenges in the page's hand-ins: the texts in their editors, and submitting a class's texts again in workers.
+//! Challenges in hand-ins: saving and restoring the learner's draft programs, and grading a class's programs
+//! by resubmitting them in workers.
 
 use lightcone_app::hand_in::{Draft, Gradebook};
 use lightcone_course::lesson::StagedLesson;
@@ -10,7 +11,8 @@ use crate::session::lab::matrix::submit;
 use crate::session::lesson::guided;
 use crate::session::page::Page;
 
-/// How the settings begin that mark a step as a challenge, so that a hand-in finds its text without the lesson.
+/// The prefix of the storage keys that mark a step as a challenge, so that a hand-in can find its program
+/// without loading the lesson.
 const MARK: &str = "is-challenge-";
 
 fn present_place(model: &lightcone_app::Model) -> Option<String> {
@@ -21,13 +23,13 @@ fn mark(place: &str) {
     storage::set_setting(&format!("{MARK}{place}"), "yes");
 }
 
-/// Marks each challenge that is opened.
+/// Installs an effect that records each opened challenge in storage.
 pub(super) fn watch(page: Page) {
     let place = page.part(present_place);
     follow(move || place.get().iter().for_each(|place| mark(place)));
 }
 
-/// The text that was typed last in each challenge.
+/// Returns the latest draft program of each challenge.
 pub(super) fn stored() -> Vec<Draft> {
     let draft = |place: &String| {
         let (drafts::Draft { at, text, .. }, (lesson, step)) =
@@ -37,19 +39,19 @@ pub(super) fn stored() -> Vec<Draft> {
     storage::names(MARK).iter().filter_map(draft).collect()
 }
 
-/// Adds the texts of a hand-in to those of this browser.
+/// Merges a hand-in's challenge drafts into those stored in this browser.
 pub(super) fn restore(page: Page, all: &[Draft]) {
     for Draft { lesson, step, at, text } in all {
         let place = format!("{lesson}/{step}");
         mark(&place);
         if drafts::adopt(&place, *at, text) && page.read(present_place) == Some(place) {
-            // The open editor has the older text.
+            // The open editor still shows the older program.
             guided::reload(page);
         }
     }
 }
 
-/// Submits all texts for a lesson's challenges.
+/// Grades a lesson's challenges by submitting each program in `book`.
 pub(super) async fn grade(book: &mut Gradebook, lesson: &StagedLesson) {
     let mut verdicts = Vec::new();
     for run in book.submissions(lesson) {

@@ -1,4 +1,4 @@
-//! Reads hand-ins from the files, folders and zips that were dropped or chosen.
+//! Reads hand-ins from the files, folders and zip archives that were dropped on the page or selected.
 
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use lightcone_app::hand_in::found::{holds_hand_in, is_hidden, is_named};
@@ -12,13 +12,14 @@ use crate::kit::reading;
 use crate::kit::words::say;
 use crate::session::browser::drops;
 
-/// The most files and subfolders that are read of dropped folders.
+/// The maximum number of files and subfolders that are read from a dropped folder.
 const MAX_ENTRIES: usize = 20_000;
 
-/// A file below a folder by its path, or the path of what the browser cannot read.
+/// The path of an entry in a folder and its file, which is `None` if the browser cannot read it.
 type Found = (String, Option<File>);
 
-/// Whether one of the files is a hand-in. Mail and platforms rename files, so the text decides too.
+/// Returns whether any of `files` is a hand-in. The content is checked as well as the name, because email and
+/// learning platforms rename files.
 pub async fn is_among(files: &[File]) -> bool {
     let is_text =
         |file: &&File| [".txt", ".html"].iter().any(|end| file.name().to_ascii_lowercase().ends_with(end));
@@ -30,16 +31,16 @@ pub async fn is_among(files: &[File]) -> bool {
     false
 }
 
-/// Whether a file's name is that of a zip.
+/// Returns whether `name` has the extension `.zip`.
 pub fn is_zip(name: &str) -> bool {
     name.to_ascii_lowercase().ends_with(".zip")
 }
 
-/// A gradebook of the files, and of the hand-ins in the folders and zips.
+/// Builds a gradebook from `files`, and from the hand-ins inside folders and zip archives.
 pub async fn gather(files: &[File], folders: &[JsValue]) -> Gradebook {
     let (mut book, mut found) = (Gradebook::default(), Vec::new());
     for file in files {
-        // A chooser of folders gives each file its path.
+        // A folder picker sets each file's relative path.
         let (name, path) = (file.name(), text(file, "webkitRelativePath"));
         if folders.iter().any(|folder| text(folder, "name") == name) {
             continue;
@@ -66,7 +67,8 @@ pub async fn gather(files: &[File], folders: &[JsValue]) -> Gradebook {
     book
 }
 
-/// The folder that was chosen may have any name.
+/// Returns whether `path` is hidden, ignoring its first component: the selected folder itself may have any
+/// name.
 fn is_hidden_below(path: &str) -> bool {
     path.split_once('/').is_some_and(|(_, below)| is_hidden(below))
 }
@@ -85,7 +87,8 @@ async fn add_zip(book: &mut Gradebook, name: String, zip: &File) {
     }
 }
 
-/// Adds the files below a folder; `None` if it cannot be listed whole.
+/// Recursively adds the files in `folder` to `found`. Returns `None` if the folder cannot be listed
+/// completely.
 async fn walk(folder: &JsValue, found: &mut Vec<Found>) -> Option<()> {
     let mut waiting = vec![folder.clone()];
     for _ in 0..MAX_ENTRIES {
@@ -95,7 +98,7 @@ async fn walk(folder: &JsValue, found: &mut Vec<Found>) -> Option<()> {
             found.push((path, ask(&entry, "file").await.map(JsCast::unchecked_into)));
         } else if !is_hidden_below(&path) {
             let reader = call(&entry, "createReader", &Array::new()).ok()?;
-            // A reader gives a hundred entries at a time, and then none.
+            // A directory reader returns a hundred entries at a time, and finally an empty batch.
             while let Some(batch) =
                 Some(Array::from(&ask(&reader, "readEntries").await?)).filter(|it| it.length() > 0)
             {
@@ -110,7 +113,7 @@ async fn read(file: &File) -> Option<String> {
     if file.size() <= MAX_BYTES as f64 { drops::text(file).await } else { None }
 }
 
-/// As much of a file as shows that it is too large.
+/// Reads up to `MAX_BYTES + 1` bytes of `file`, which is enough to detect that it is too large.
 async fn start(file: Option<File>) -> Option<Vec<u8>> {
     let start = file?.slice_with_i32_and_i32(0, MAX_BYTES as i32 + 1).ok()?;
     Some(Uint8Array::new(&JsFuture::from(start.array_buffer()).await.ok()?).to_vec())
@@ -128,7 +131,7 @@ fn call(of: &JsValue, method: &str, args: &Array) -> Result<JsValue, JsValue> {
     field(of, method).dyn_into::<Function>()?.apply(of, args)
 }
 
-/// Calls a method that takes a callback for success and one for failure.
+/// Calls a JavaScript method that takes success and failure callbacks, and awaits its result.
 async fn ask(of: &JsValue, method: &str) -> Option<JsValue> {
     let promise = Promise::new(&mut |done, failed| {
         if call(of, method, &Array::of2(&done, &failed)).is_err() {

@@ -1,4 +1,5 @@
-//! Grades hand-ins that were dropped or chosen: goals and cures between two frames, mends and programs in workers.
+//! Grades hand-ins that were dropped on the page or selected. Goals and puzzle fixes are checked between
+//! frames, and lesson fixes and programs in workers.
 
 use std::cell::Cell;
 use std::collections::BTreeMap;
@@ -24,16 +25,18 @@ use crate::session::page::grading::Grading;
 use crate::session::teach::own_lessons;
 use crate::shell::library;
 
-/// How long the search of a cure may hold the page, in milliseconds, and after how many states it looks at the clock.
+/// How long verifying a puzzle fix may block the page, in milliseconds, and the number of states between
+/// checks of the elapsed time.
 const SLICE: f64 = 50.0;
 const STATES: usize = 8;
 
 thread_local! {
-    /// Counts the drops, so that a later one ends the grading of the one before.
+    /// A counter of grading requests, so that a new request cancels the previous one.
     static DROPS: Cell<u32> = const { Cell::new(0) };
 }
 
-/// Grades what was dropped if there is a hand-in among it, and says whether there is. A zip that cannot be opened counts as one.
+/// Grades the dropped files and folders if they include a hand-in, and returns whether they do. An unreadable
+/// zip archive counts as a hand-in.
 pub async fn grade_if_any(page: Page, files: &[File], folders: &[JsValue]) -> bool {
     let is_among = files::is_among(files).await;
     if !is_among && folders.is_empty() && !files.iter().any(|file| is_zip(&file.name())) {
@@ -48,19 +51,20 @@ pub async fn grade_if_any(page: Page, files: &[File], folders: &[JsValue]) -> bo
     is_any
 }
 
-/// Grades the files that were chosen.
+/// Grades the files that were selected in a file picker.
 pub async fn grade(page: Page, files: Vec<File>) {
     page.grading.set(Grading::Status(say!("hand-in.reading").to_owned()));
     grade_book(page, files::gather(&files, &[]).await, None).await;
 }
 
-/// Grades hand-ins, and shows the results. `scope` is the teacher's choice, if one was made.
+/// Grades the hand-ins in `book` and shows the results. `scope` is the grading scope that the teacher chose,
+/// if any.
 pub async fn grade_book(page: Page, book: Gradebook, scope: Option<Scope>) {
     let mine = DROPS.get().wrapping_add(1);
     DROPS.set(mine);
     page.open(Dialog::HandIn);
     page.grading.set(Grading::Status(String::new()));
-    // `None` once the dialog is closed or has other files.
+    // Returns `None` once the dialog has been closed or given other files.
     let show = move |state: Grading| {
         let is_wanted = DROPS.get() == mine && page.grading.with_untracked(|it| !matches!(it, Grading::Idle));
         is_wanted.then(|| page.grading.set(state))
@@ -132,7 +136,7 @@ async fn grade_in_all_editions(book: &mut Gradebook, id: &str) -> Result<(), Str
 }
 
 async fn grade_lesson(book: &mut Gradebook, lesson: &StagedLesson) {
-    // A fix that the worker cannot read in time is not run, and fails its goal.
+    // A fix that the worker cannot parse in time is not run, and fails its goal.
     for text in book.mended_texts(lesson) {
         let _ = interpreter::admit(&text).await;
     }
@@ -152,7 +156,8 @@ async fn grade_lesson(book: &mut Gradebook, lesson: &StagedLesson) {
     book.grade_lesson_with(lesson, &|place, text| passes.get(&(place, text.to_owned())).copied());
 }
 
-/// Whether each mend passes the search, by the place of its step and its text. A failed worker leaves its mends out.
+/// Returns whether each fix passes the counterexample search, keyed by step index and source code. Fixes
+/// whose worker failed are omitted.
 async fn search_mends(lesson: &StagedLesson, mends: Vec<(usize, String)>) -> BTreeMap<(usize, String), bool> {
     let mut all = BTreeMap::new();
     for (place, step) in lesson.lesson.steps.iter().enumerate() {
@@ -167,7 +172,8 @@ async fn search_mends(lesson: &StagedLesson, mends: Vec<(usize, String)>) -> BTr
     all
 }
 
-/// Whether a cure holds; `None` if that is undecided, or one of its programs cannot run.
+/// Returns whether a puzzle fix holds, or `None` if the search is undecided or one of its programs cannot
+/// run.
 async fn search_cure(mut referee: Referee) -> Option<bool> {
     let mut rested = dom::now_millis();
     loop {

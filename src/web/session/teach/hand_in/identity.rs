@@ -18,12 +18,13 @@ fn value(place: usize) -> String {
     storage::setting(SETTINGS[place]).unwrap_or_default()
 }
 
-/// The name and the number; either may be empty.
+/// Returns the learner's stored name and student number. Either may be empty.
 pub fn get() -> (String, String) {
     (value(0), value(1))
 }
 
-/// How many problems were solved under another name or number, as of the last closing of a dialog.
+/// Returns a memo of how many problems were solved under another name or student number. It is updated when a
+/// dialog closes.
 pub fn foreign(page: Page) -> Memo<usize> {
     let has_dialog = page.part(|model| model.dialog.is_some());
     let count = move || {
@@ -35,7 +36,7 @@ pub fn foreign(page: Page) -> Memo<usize> {
     Memo::new_while(move || !has_dialog.get(), count)
 }
 
-/// A button that returns to an earlier name and number.
+/// Builds a button that restores an earlier name and student number, and then calls `then`.
 pub fn way_back(earlier: Identity, then: impl Fn() + 'static) -> El {
     let label = say!("problem-step.go-on-as", name = earlier.says());
     let back = move || {
@@ -46,7 +47,8 @@ pub fn way_back(earlier: Identity, then: impl Fn() + 'static) -> El {
     button("link", back).text(&label)
 }
 
-/// The two fields, which keep what is typed, and a button.
+/// Builds the form for the name and student number, which are saved as they are typed. Submitting it calls
+/// `then`.
 pub fn form(label: &str, then: impl Fn() + 'static) -> El {
     let field = |place: usize, label: &str, attributes: &[(&str, &str)]| {
         let keep = move |event: Event| storage::set_setting(SETTINGS[place], &event_target_value(&event));

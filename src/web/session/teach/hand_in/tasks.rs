@@ -1,4 +1,4 @@
-//! The tasks of the course's lessons, read once and only where needed.
+//! The graded tasks of the course's lessons, loaded on demand and cached.
 
 use std::cell::RefCell;
 use std::time::Duration;
@@ -15,20 +15,22 @@ use crate::session::page::Page;
 use crate::shell::library;
 
 thread_local! {
-    /// The tasks of the lessons that were read, each with its text, since a dropped file may replace it.
+    /// The tasks of the lessons loaded so far. Each entry includes the lesson's source, because a dropped
+    /// file may replace the lesson.
     static CACHE: RefCell<Vec<(String, Tasks)>> = const { RefCell::new(Vec::new()) };
 }
 
-/// The present course. The model has the built-in one until the site's list has come.
+/// Returns the current course, waiting for the site's lesson list if necessary. Until that has loaded, the
+/// model has the built-in course.
 pub async fn course(page: Page) -> Course {
     let course = page.read(Model::course);
     if course.is_listed { course } else { library::course().await }
 }
 
-/// The tasks of a lesson.
+/// Loads the graded tasks of a lesson.
 ///
 /// # Errors
-/// Why it did not load, in a sentence without its end.
+/// Returns the reason why the lesson failed to load, as a sentence without a full stop.
 pub async fn load(id: &'static str) -> Result<Tasks, String> {
     let text = library::text(id).await?;
     let is_wanted = |(known, tasks): &&(String, Tasks)| tasks.lesson == id && *known == text;
@@ -42,19 +44,22 @@ pub async fn load(id: &'static str) -> Result<Tasks, String> {
     Ok(tasks)
 }
 
-/// The points and the fingerprint of a lesson of the built-in course that has no work, and so need not be loaded.
+/// Returns the maximum points and the fingerprint of a lesson of the built-in course, if the learner has no
+/// work in it. Such a lesson need not be loaded.
 pub fn untouched(course: Course, progress: &Progress, id: &str) -> Option<(usize, &'static str)> {
     let has_moved_work = retired::moves().any(|(from, to)| to.0 == id && progress.has_work(from.0));
     let is_stock = !course.is_listed && library::known(id).is_none();
     Tasks::built_in(id).filter(|_| is_stock && !progress.has_work(id) && !has_moved_work)
 }
 
-/// The lessons that do not count for a learner yet. In a teacher's list all count.
+/// Returns the newly added lessons that do not count towards this learner's score yet. In a custom course,
+/// all lessons count.
 pub fn uncounted(course: Course, progress: &Progress) -> Vec<&'static str> {
     if course.is_listed { Vec::new() } else { added::uncounted(progress) }
 }
 
-/// The course as a hand-in names it. Saving must work offline, so after a lesson has failed to load no other is tried.
+/// Describes `course` for a hand-in, with a fingerprint for each lesson. Saving must work offline, so no more
+/// lessons are fetched after one fails to load.
 pub(super) async fn named(course: Course, progress: &Progress) -> NamedCourse {
     let (mut lessons, mut is_online) = (Vec::new(), true);
     let uncounted = uncounted(course, progress);

@@ -1,4 +1,5 @@
-//! Work that the browser holds and the platform's record lacks. It is kept and offered, and reported only once restored.
+//! Work that is in browser storage but missing from the learning platform's record. It is kept and offered to
+//! the learner, and reported only after they restore it.
 
 use std::rc::Rc;
 
@@ -12,20 +13,22 @@ use crate::kit::storage;
 use crate::session::page::Page;
 use crate::session::teach::hand_in;
 
-/// How the settings begin that hold this attempt's work from before a launch replaced it by the record.
+/// The prefix of the storage keys that back up this attempt's work before a launch replaces it with the
+/// platform's record.
 const UNSENT: &str = "unsent-";
 
-/// How the settings begin that name the package of each attempt with work.
+/// The prefix of the storage keys that map each attempt with saved work to its SCORM package.
 const PACKAGE: &str = "package-";
 
-/// Notes the package of this attempt once it has work, so that a later attempt finds it.
+/// Records this attempt's package once the attempt has any work, so that a later attempt can find that work.
 pub(super) fn register(work: &HandIn) {
     if work.beyond(&HandIn::default(), &|_| true).is_some() {
         storage::set_setting(&format!("{PACKAGE}{}", attempt_scope()), &text("path").unwrap_or_default());
     }
 }
 
-/// Keeps what the record has displaced of the attempt's `own` work, and returns all work that may be worth offering.
+/// Backs up the part of the attempt's `own` work that the platform's `record` lacks, and returns all work
+/// that may be worth offering to restore.
 pub(super) fn collect(own: &HandIn, record: &HandIn) -> Vec<HandIn> {
     let displaced = own.beyond(record, &|_| true);
     let mut all = Vec::from_iter(displaced.clone());
@@ -36,7 +39,7 @@ pub(super) fn collect(own: &HandIn, record: &HandIn) -> Vec<HandIn> {
     let is_of_package = |scope: &String| {
         *scope != attempt_scope() && storage::setting(&format!("{PACKAGE}{scope}")) == text("path")
     };
-    // Earlier packages stored all work of a learner without an attempt.
+    // Earlier packages stored all of a learner's work without an attempt scope.
     for scope in storage::names(PACKAGE).into_iter().filter(is_of_package).chain([String::new()]) {
         storage::in_attempt(&scope, || all.extend([hand_in::stored()].into_iter().chain(set_aside())));
     }
@@ -48,12 +51,14 @@ fn set_aside() -> Vec<HandIn> {
     storage::names(UNSENT).iter().filter_map(read).collect()
 }
 
-/// Has the launch page offer what these add to the present work. `report` is called after restoring.
+/// Asks the launch page to offer restoring whatever `all` adds to the current work. `report` is called after
+/// the restore.
 pub(super) async fn offer(page: Page, all: Vec<HandIn>, report: Rc<dyn Fn()>) {
     let (ids, present) = (lesson_ids().await, hand_in::collect(page));
     let mut more: Vec<HandIn> =
         all.iter().filter_map(|work| work.beyond(&present, &|id| ids.contains(&id))).collect();
-    // Another text of an exercise is worth an offer only in the attempt that it was typed in, or in one without a text.
+    // Different code for an exercise is worth offering only in the attempt where it was typed, or in one that
+    // has no code for it.
     let own = set_aside();
     for work in &mut more {
         work.programs.retain(|program| {
