@@ -1,17 +1,18 @@
-//! A vector clock as text: an object of host to count, as ShiViz, GoVector and TSViz write it, or whatever a language
-//! prints of a map, of a list of pairs, or of a list that has a place for each host.
+//! Parses a vector clock from text. Accepts the host-to-count JSON object of ShiViz, GoVector and TSViz, and
+//! common languages' output for a map, a list of pairs, or a list with one position per host.
 //!
-//! The first is read by hand, since it is most of the bytes of a log. Must not know where the text stands.
+//! The JSON form has a dedicated parser, since it makes up most of a log's bytes. Must not depend on where
+//! the text comes from.
 
 use std::borrow::Cow;
 
 use super::literal_parser::{self, Item};
 use crate::log::{Entry, Hosts};
 
-/// Reads `{"a":1, "b":2}` into entries, leaving out zeros.
+/// Parses a vector clock such as `{"a":1, "b":2}`, and appends its non-zero entries to `out`.
 ///
 /// # Errors
-/// What is wrong, in words, without the place.
+/// Returns an error message without a source location.
 pub(crate) fn read(text: &str, hosts: &mut Hosts, out: &mut Vec<Entry>) -> Result<(), String> {
     let (text, first) = (text.trim(), out.len());
     if read_plain(text, hosts, out) || read_list(text, hosts, out) {
@@ -21,11 +22,14 @@ pub(crate) fn read(text: &str, hosts: &mut Hosts, out: &mut Vec<Entry>) -> Resul
     read_any(text, hosts, out)
 }
 
-/// Numbers of so many digits fit.
+/// Maximum number of decimal digits that always fit in a `u32`.
 const MAX_DIGITS: usize = 9;
 
-/// Reads a clock that is written as most are: without escapes, with numbers of a few digits, and with blanks behind `,`
-/// and `:` alone. In one go, since it is what reading a log takes most of its time for. Says whether it is such a clock.
+/// Parses the most common clock syntax in a single pass, and returns whether it succeeded. This is the hot
+/// path of an import.
+///
+/// Accepts a map with quoted names, no escapes, counts of up to `MAX_DIGITS` digits, and spaces only before a
+/// name or count.
 fn read_plain(text: &str, hosts: &mut Hosts, out: &mut Vec<Entry>) -> bool {
     let bytes = text.as_bytes();
     let mut at = 1;
@@ -74,7 +78,7 @@ fn read_plain(text: &str, hosts: &mut Hosts, out: &mut Vec<Entry>) -> bool {
     }
 }
 
-/// Reads `[1, 0, 3]`, as most lists are written. Says whether it is one.
+/// Parses a list-style clock such as `[1, 0, 3]`, and returns whether it succeeded.
 fn read_list(text: &str, hosts: &mut Hosts, out: &mut Vec<Entry>) -> bool {
     let Some(inside) = text.strip_prefix('[').and_then(|it| it.strip_suffix(']')) else { return false };
     let counts = || inside.split(',').map(|count| count.trim_start_matches(' '));
@@ -88,10 +92,11 @@ fn read_list(text: &str, hosts: &mut Hosts, out: &mut Vec<Entry>) -> bool {
     true
 }
 
-/// How long a clock with other signs than usual may be, in bytes: a text is asked at each of its brackets whether it is one.
+/// Length limit in bytes for rewriting a clock's semicolon separators. It bounds the cost, since parsing is
+/// attempted at every bracket in a line.
 const SHORT: usize = 1 << 10;
 
-/// Reads any clock, and says what is wrong with one that is none.
+/// Parses a vector clock in any supported syntax, or explains why the text is not one.
 fn read_any(text: &str, hosts: &mut Hosts, out: &mut Vec<Entry>) -> Result<(), String> {
     if is_number(text) {
         return Err(format!(
@@ -102,7 +107,7 @@ fn read_any(text: &str, hosts: &mut Hosts, out: &mut Vec<Entry>) -> Result<(), S
         return Err(no_clock(text));
     }
     let mut plain = without_escapes(list_in(text));
-    // `[|1; 0|]` is an array of OCaml, and `a:1;b:0` says whose counts they are.
+    // `[|1; 0|]` is an OCaml array, and `a:1;b:0` is a map.
     if text.len() < SHORT && text.contains(';') && (text.starts_with("[|") || text.contains([':', '='])) {
         plain = Cow::Owned(with_commas(&plain.replace("[|", "[").replace("|]", "]")));
     }
@@ -124,18 +129,18 @@ fn read_any(text: &str, hosts: &mut Hosts, out: &mut Vec<Entry>) -> Result<(), S
     Ok(())
 }
 
-/// Why a matrix clock is refused, and the way out.
+/// The error text for a matrix clock, with a suggested workaround.
 pub(crate) const MATRIX: &str = "a matrix, and matrix clocks are not read; print the row of the event's own host, which is its vector clock";
 
-/// What as many lists of numbers as each has places are.
+/// The possible interpretations of a square array of numbers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Square {
     Matrix,
-    /// Two rows of two may be two hosts with their counts.
+    /// A 2×2 array, which may also be two (host, count) pairs.
     MatrixOrPairs,
 }
 
-/// Whether a text in brackets is a square of numbers.
+/// Classifies bracketed text as a square array of numbers, or returns `None` if it is not one.
 pub(crate) fn square_of(text: &str) -> Option<Square> {
     square(&literal_parser::read(text).ok()?)
 }
@@ -153,14 +158,15 @@ fn square(items: &[Item]) -> Option<Square> {
     }
 }
 
-/// The list of a call with one alone, `VectorClock([1, 0])`, which is no pair; or the text as it is.
+/// Extracts the list from a call such as `VectorClock([1, 0])`, so that it is not mistaken for a pair.
+/// Returns other text unchanged.
 fn list_in(text: &str) -> &str {
     let inside = text.strip_suffix(')').and_then(|it| it.split_once('('));
     let list = inside.map(|(_, it)| it.trim()).filter(|it| it.starts_with('[') && it.ends_with(']'));
     list.filter(|it| it.matches(['[', '(', '{', '"']).count() == 1).unwrap_or(text)
 }
 
-/// A clock with commas for the semicolons between its counts, but not for those within a quoted name.
+/// Replaces semicolons with commas, except inside quoted names.
 fn with_commas(text: &str) -> String {
     let (mut is_quoted, mut is_escaped) = (false, false);
     let signs = text.chars().map(|sign| {
@@ -171,7 +177,7 @@ fn with_commas(text: &str) -> String {
     signs.collect()
 }
 
-/// Whose count it is: that of a host by name, or by its place in a list.
+/// The key of a vector clock entry: a host name or a list position.
 enum Name<'a> {
     Of(&'a str),
     Place(usize),
@@ -179,10 +185,11 @@ enum Name<'a> {
 
 type Counts<'a> = Result<Vec<(Name<'a>, &'a str)>, String>;
 
-/// How deep a clock may lie in what a language prints around it.
+/// Maximum number of wrappers, such as type constructors, around a vector clock.
 const MAX_AROUND: usize = 4;
 
-/// What counts stand in a list, a map or whatever lies around one; `None` if it is none of them.
+/// Extracts the (key, count) entries from a list, a map or a wrapper around one. Returns `None` for anything
+/// else.
 fn counts(items: &[Item], depth: usize) -> Option<Counts<'_>> {
     if items.is_empty() {
         return Some(Ok(Vec::new()));
@@ -193,7 +200,7 @@ fn counts(items: &[Item], depth: usize) -> Option<Counts<'_>> {
         return Some(Ok(pairs.into_iter().map(|(name, count)| (Name::Of(name), count)).collect()));
     }
     if let Some(words) = items.iter().map(word).collect::<Option<Vec<_>>>() {
-        // `[1, 0, 0]`, and `[1. 0. 0.]` of NumPy.
+        // `[1, 0, 0]`, or NumPy's `[1. 0. 0.]`.
         let words: Vec<&str> = words.into_iter().map(without_point).collect();
         if words.iter().all(|word| is_number(word)) {
             return Some(Ok((0..).map(Name::Place).zip(words).collect()));
@@ -218,7 +225,7 @@ fn word(item: &Item) -> Option<&str> {
     if let Item::Word(text, _) = item { Some(text) } else { None }
 }
 
-/// A name and what is said of it.
+/// Returns the key and value of a `key: value` item with a scalar value.
 fn pair(item: &Item) -> Option<(&str, &str)> {
     match item {
         Item::Pair(name, value) => match &**value {
@@ -229,12 +236,12 @@ fn pair(item: &Item) -> Option<(&str, &str)> {
     }
 }
 
-/// A pair in brackets of its own.
+/// Returns the name and count of a bracketed pair, such as `["a", 1]`.
 fn grouped(item: &Item) -> Option<(&str, &str)> {
     let Item::Group(parts) = item else { return None };
     let (name, count) = match parts.as_slice() {
         [Item::Word(name, _), Item::Word(count, _)] => (name.as_str(), count.as_str()),
-        // Riak notes beside each count when it was last raised: `{a,{1,63478633519}}`.
+        // Riak stores the time of the last increment with each count: `{a,{1,63478633519}}`.
         [Item::Word(name, _), Item::Group(inside)] => match inside.as_slice() {
             [Item::Word(count, _), Item::Word(when, _)] if is_number(when) => (name.as_str(), count.as_str()),
             _ => return None,
@@ -258,7 +265,7 @@ fn without_point(text: &str) -> &str {
 }
 
 fn whole(text: &str) -> Result<u32, String> {
-    // Go's `%#v` prints unsigned numbers so.
+    // Go's `%#v` prints unsigned numbers in hexadecimal.
     let hex = text.strip_prefix("0x").and_then(|digits| u32::from_str_radix(digits, 16).ok());
     if let Some(count) = hex.filter(|&count| count < u32::MAX) {
         return Ok(count);
@@ -270,7 +277,7 @@ fn whole(text: &str) -> Result<u32, String> {
             start_of(text)
         ));
     }
-    // The largest number stands for "none" elsewhere.
+    // `u32::MAX` is reserved as a sentinel.
     let fits = text.parse().ok().filter(|&count| count < u32::MAX);
     fits.ok_or_else(|| format!("the clock counts {text} events, and {} is the most", u32::MAX - 1))
 }
@@ -283,7 +290,7 @@ fn start_of(text: &str) -> String {
     text.chars().take(40).collect()
 }
 
-/// TLC writes the quotes of a text in a text with a backslash before each.
+/// Unescapes the quotes in a clock that TLC printed inside a string.
 fn without_escapes(text: &str) -> Cow<'_, str> {
     let inside = text.strip_prefix('{').map_or("", str::trim_start);
     match inside.starts_with("\\\"") {
@@ -323,7 +330,7 @@ mod tests {
     fn plain_clocks_are_read_as_all_are() {
         let (mut plain, all) = (0, 4_usize.pow(6));
         for number in 0..all {
-            // All rows of six parts, most of which are no clocks.
+            // Try every combination of these six parts. Most are not valid clocks.
             const PARTS: [[&str; 4]; 6] = [
                 ["{", " {", "{ ", "{,"],
                 ["\"a\"", "\"\"", "\"\\u00e9\"", "a"],

@@ -1,4 +1,4 @@
-//! From the bytes of a file to its characters: gzip, UTF-16 and UTF-8.
+//! Decodes the bytes of a file to text, handling gzip, UTF-16 and UTF-8.
 
 use std::borrow::Cow;
 use std::io::Read;
@@ -8,10 +8,10 @@ use lightcone_formats::BadLog;
 
 use crate::limits::{self, MAX_BYTES};
 
-/// How a member of a gzip file begins (RFC 1952, 2.3.1).
+/// The magic number of a gzip member (RFC 1952, 2.3.1).
 const GZIP: &[u8] = &[0x1f, 0x8b];
 
-/// How binary files begin that people may take for a log, and what to open instead.
+/// Magic numbers of binary formats that users may mistake for logs, each with advice on what to open instead.
 const BINARY: [(&[u8], &str); 9] = [
     (
         b"\xef\xdcev",
@@ -33,7 +33,8 @@ const BINARY: [(&[u8], &str); 9] = [
 const PACKETS: &str =
     "it is a capture of packets; `tshark -r FILE` prints it as text, which can be drawn as a figure";
 
-/// The characters of a file. Bytes that are not UTF-8 are replaced: one garbled line is no reason to refuse the others.
+/// Decompresses and decodes a file. Invalid UTF-8 is replaced, so that one corrupt line does not invalidate
+/// the others.
 pub(super) fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, BadLog> {
     limits::check(bytes.len(), MAX_BYTES, "bytes")?;
     if !bytes.starts_with(GZIP) {
@@ -43,7 +44,7 @@ pub(super) fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, BadLog> {
     if unpacked.starts_with(GZIP) {
         return Err(BadLog("the log is packed twice; unpack it once".to_owned()));
     }
-    // Plain UTF-8 keeps its buffer, which may be half a gigabyte.
+    // Reuse the buffer for valid UTF-8, since it may be half a gigabyte.
     let length = match characters(&unpacked)? {
         Cow::Owned(text) => return Ok(Cow::Owned(text)),
         Cow::Borrowed(text) => text.len(),
@@ -54,7 +55,7 @@ pub(super) fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, BadLog> {
     Ok(Cow::Owned(String::from_utf8(unpacked).expect("a borrowed text is UTF-8")))
 }
 
-/// If the result is borrowed, it is a prefix of `bytes`.
+/// Decodes UTF-8 or UTF-16, rejecting binary files. A borrowed result is always a prefix of `bytes`.
 fn characters(bytes: &[u8]) -> Result<Cow<'_, str>, BadLog> {
     if let Some(text) = of_utf_16(bytes) {
         return Ok(Cow::Owned(text));
@@ -62,7 +63,7 @@ fn characters(bytes: &[u8]) -> Result<Cow<'_, str>, BadLog> {
     if let Some((_, why)) = BINARY.iter().find(|(begin, _)| bytes.starts_with(begin)) {
         return Err(BadLog(format!("the log is no text: {why}")));
     }
-    // A machine that lost its power may leave zeros behind what it wrote.
+    // A power failure may leave zero bytes at the end of a file.
     let zeros = bytes.iter().rev().take_while(|&&byte| byte == 0).count();
     let bytes = &bytes[..bytes.len() - zeros];
     if bytes.iter().take(1 << 12).any(|&byte| byte == 0) {
@@ -78,7 +79,8 @@ fn characters(bytes: &[u8]) -> Result<Cow<'_, str>, BadLog> {
     Ok(String::from_utf8_lossy(bytes))
 }
 
-/// UTF-16 with a byte order mark, as PowerShell writes it with `>`.
+/// Decodes UTF-16 with a byte order mark, as written by PowerShell's `>`. Returns `None` if there is no such
+/// mark.
 fn of_utf_16(bytes: &[u8]) -> Option<String> {
     let letter = match bytes {
         [0xff, 0xfe, ..] => u16::from_le_bytes,
@@ -89,7 +91,8 @@ fn of_utf_16(bytes: &[u8]) -> Option<String> {
     Some(char::decode_utf16(letters).map(|it| it.unwrap_or(char::REPLACEMENT_CHARACTER)).collect())
 }
 
-/// All members of a gzip file, each checked against its CRC-32 and length. Only zeros may follow the last, as for `gzip -t`.
+/// Decompresses all members of a gzip file, verifying each one's CRC-32 and length. As with `gzip -t`, only
+/// zeros may follow the last member.
 fn gunzip(bytes: &[u8]) -> Result<Vec<u8>, BadLog> {
     let (mut rest, mut unpacked) = (bytes, Vec::new());
     while rest.starts_with(GZIP) {
@@ -115,7 +118,7 @@ fn gunzip(bytes: &[u8]) -> Result<Vec<u8>, BadLog> {
 mod tests {
     use super::*;
 
-    /// What `printf 'a\n' | gzip -n` and `printf 'b\n' | gzip -n` print.
+    /// The output of `printf 'a\n' | gzip -n`. `B` is the same for `b\n`.
     const A: &[u8] =
         b"\x1f\x8b\x08\x00\x00\x00\x00\x00\x00\x03\x4b\xe4\x02\x00\x07\xa1\xea\xdd\x02\x00\x00\x00";
     const B: &[u8] =
@@ -134,7 +137,7 @@ mod tests {
     #[test]
     fn damaged_gzip_is_refused() {
         let both = [A, B].concat();
-        // Data, checksum and length of each member.
+        // Corrupt the data, checksum and length of each member in turn.
         for at in [11, A.len() - 8, A.len() - 4].into_iter().flat_map(|at| [at, A.len() + at]) {
             let mut changed = both.clone();
             changed[at] ^= 1;

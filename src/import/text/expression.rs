@@ -1,38 +1,39 @@
-//! Expressions as ShiViz users write them, in JavaScript's words, for an engine whose time grows with the text alone.
+//! Translates the JavaScript regular expressions of ShiViz users for the linear-time `regex` crate.
 //!
 //! # What it does
-//! JavaScript reads `{` as a letter where it is no repetition, knows digits and letters of ASCII in `\d` and `\w`, and
-//! lets `[` stand in a class; the engine is told so in its own words. What no engine of linear time can do, looking
-//! around and referring back, is refused by name and place.
+//! Preserves JavaScript's semantics: `{` is a literal unless it starts a repetition, `\d` and `\w` match only
+//! ASCII, and `[` is allowed in a character class. Lookaround and backreferences, which the engine does not
+//! support, are rejected with their name and column.
 //!
-//! It also tells over how many lines a match can stretch, which bounds the time: see `matches.rs`. Must not know what the
-//! groups mean.
+//! Also computes how many lines a match can span, which `matches.rs` uses to bound the search time. Must not
+//! depend on the meaning of the capture groups.
 
 use lightcone_formats::BadLog;
 use regex::{Regex, RegexBuilder};
 
 use crate::limits::MAX_EXPRESSION_BYTES;
 
-/// How much memory the compiled expression may take, in bytes: the time for each letter of the log grows with it.
+/// Maximum size of a compiled regular expression, in bytes. The matching time per character grows with this
+/// size.
 const MAX_SIZE: usize = 1 << 18;
 
-/// White space as JavaScript has it (ECMA-262, `WhiteSpace` and `LineTerminator`).
+/// JavaScript's whitespace characters (ECMA-262, `WhiteSpace` and `LineTerminator`).
 const SPACE: &str =
     r"\t\n\x0B\x0C\r \u{A0}\u{1680}\u{2000}-\u{200A}\u{2028}\u{2029}\u{202F}\u{205F}\u{3000}\u{FEFF}";
 
-/// An expression that is ready to be used.
+/// A compiled user-supplied regular expression.
 #[derive(Clone, Debug)]
 pub(crate) struct Expression {
     pub(crate) regex: Regex,
-    /// How many line feeds a match can hold at most; `None` if there is no limit.
+    /// Maximum number of newlines in a match, or `None` if no bound is known.
     pub(crate) line_feeds: Option<usize>,
 }
 
 impl Expression {
-    /// Reads an expression of JavaScript; `what` names it in the message.
+    /// Compiles a JavaScript regular expression. `what` is its name in error messages.
     ///
     /// # Errors
-    /// What it asks for and the engine can't do, with the column, or what is wrong with it.
+    /// Fails if the expression is invalid, or uses an unsupported feature, whose column is reported.
     pub(crate) fn new(what: &str, written: &str) -> Result<Self, BadLog> {
         let refused = |why: String| BadLog(format!("{what} {}: {why}", shown(written)));
         if written.len() > MAX_EXPRESSION_BYTES {
@@ -53,13 +54,13 @@ impl Expression {
         Ok(Self { regex, line_feeds })
     }
 
-    /// Whether there is a group of this name.
+    /// Returns whether the expression has a capture group with this name.
     pub(crate) fn has(&self, group: &str) -> bool {
         self.regex.capture_names().flatten().any(|name| name == group)
     }
 }
 
-/// An expression as it stands in a sentence: on one line, and not too long.
+/// Formats a regular expression for an error message: on one line, and truncated if long.
 pub(crate) fn shown(written: &str) -> String {
     let written = written.replace('\n', "\\n");
     match written.char_indices().nth(120) {
@@ -73,7 +74,7 @@ fn in_words(error: &regex::Error) -> String {
         regex::Error::CompiledTooBig(_) => {
             "it repeats so much that it grows too large; repeat less often".to_owned()
         }
-        // The engine draws the place below its own words, which is of no use in one line.
+        // The engine's message has a multi-line position marker, so keep only its last line.
         other => {
             let text = other.to_string();
             let last = text.lines().last().unwrap_or_default().trim_start_matches("error: ").to_owned();
@@ -87,15 +88,16 @@ struct Translation<'a> {
     written: &'a str,
     out: String,
     line_feeds: Option<usize>,
-    /// Per open group, how many line feeds it can hold.
+    /// For each open group, the maximum number of newlines that it can match.
     groups: Vec<usize>,
-    /// What stands before, to which a repetition would apply: how many line feeds it can hold.
+    /// Maximum number of newlines matched by the preceding atom, or `None` if there is nothing to repeat.
     before: Option<usize>,
 }
 
-/// The part of a class or an expression that an escape stands for.
+/// The meaning of a backslash escape in a regular expression.
 enum Escape {
-    /// Letters of a class, without its brackets; whether it is negated, and whether it takes in line feeds.
+    /// A character class: its contents without brackets, whether it is negated, and whether it matches a
+    /// newline.
     Class(&'static str, bool, bool),
     Letter(char),
 }
@@ -134,7 +136,7 @@ impl<'a> Translation<'a> {
         }
     }
 
-    /// Something that can be repeated.
+    /// Emits a repeatable atom that can match up to `line_feeds` newlines.
     fn atom(&mut self, text: &str, line_feeds: usize) {
         self.out.push_str(text);
         self.before = Some(line_feeds);
@@ -154,7 +156,8 @@ impl<'a> Translation<'a> {
         }
     }
 
-    /// A repetition; one that has no end may stretch over any number of lines.
+    /// Emits a repetition operator. Repeating an atom that can match a newline makes the line count
+    /// unbounded.
     fn repeat(&mut self, text: &str, may_repeat: bool) {
         self.out.push_str(text);
         if may_repeat && self.before.is_some_and(|line_feeds| line_feeds > 0) {
@@ -162,7 +165,7 @@ impl<'a> Translation<'a> {
         }
     }
 
-    /// A repetition with numbers, or the letter.
+    /// Translates `{` as either a counted repetition or a literal brace.
     fn brace(&mut self, place: usize) {
         let inside: String =
             self.written.chars().skip(place + 1).take_while(|&letter| letter != '}').collect();
@@ -211,7 +214,7 @@ impl<'a> Translation<'a> {
                 }
                 format!("{name}>")
             }
-            // No group is referred to by its number.
+            // Groups are never referenced by number, so make this one non-capturing.
             text if !text.starts_with('?') => "(?:".to_owned(),
             text if text.starts_with("?:") => {
                 self.skip(2);
@@ -270,7 +273,7 @@ impl<'a> Translation<'a> {
         }
     }
 
-    /// What stands behind a backslash, inside and outside a class.
+    /// Parses the escape after a backslash, inside or outside a character class.
     fn escaped(&mut self, place: usize) -> Result<Escape, String> {
         let Some((_, letter)) = self.rest.next() else {
             return Err("it ends with a backslash; write two for the letter".to_owned());
@@ -300,7 +303,8 @@ impl<'a> Translation<'a> {
         })
     }
 
-    /// A letter by its number; without digits the letter itself, as in JavaScript.
+    /// Parses a `\x` or `\u` escape. Without enough hex digits, it means the literal letter, as in
+    /// JavaScript.
     fn code(&mut self, digits: usize, letter: char, place: usize) -> Result<Escape, String> {
         let text: String = self.written.chars().skip(place + 2).take(digits).collect();
         if text.chars().count() < digits || !text.bytes().all(|byte| byte.is_ascii_hexdigit()) {
@@ -316,7 +320,7 @@ impl<'a> Translation<'a> {
     fn class(&mut self, place: usize) -> Result<(), String> {
         let is_negated = self.rest.next_if(|(_, letter)| *letter == '^').is_some();
         let (mut text, mut takes_line_feed) = (String::new(), false);
-        // The last single letter, which may begin a range.
+        // The previous single character, which may start a range.
         let mut first: Option<char> = None;
         let mut is_range = false;
         loop {
@@ -333,7 +337,7 @@ impl<'a> Translation<'a> {
                 Escape::Class(letters, is_negated, line_feeds) => {
                     takes_line_feed |= line_feeds;
                     let part = if is_negated { format!("[^{letters}]") } else { letters.to_owned() };
-                    // A line before a class is a letter.
+                    // A hyphen before a class such as `\d` is a literal.
                     text.push_str(if is_range { "\\-" } else { "" });
                     text.push_str(&part);
                     (first, is_range) = (None, false);
@@ -353,7 +357,7 @@ impl<'a> Translation<'a> {
         }
         text.push_str(if is_range { "\\-" } else { "" });
         let class = match (text.is_empty(), is_negated) {
-            // JavaScript's classes of nothing and of everything.
+            // In JavaScript, `[]` matches nothing and `[^]` matches everything.
             (true, false) => "[^\\x00-\\u{10FFFF}]".to_owned(),
             (true, true) => "[\\x00-\\u{10FFFF}]".to_owned(),
             (false, false) => format!("[{text}]"),
@@ -370,7 +374,7 @@ impl<'a> Translation<'a> {
     }
 }
 
-/// A letter that stands for itself in a class.
+/// Escapes a literal character for use in a character class.
 fn in_class(letter: char) -> String {
     if letter.is_ascii_alphanumeric() {
         letter.to_string()
@@ -383,7 +387,7 @@ fn in_class(letter: char) -> String {
 mod tests {
     use super::*;
 
-    /// What the first match of an expression in a text is; `None` if there is none.
+    /// Returns the first match of an expression in `text`, if any.
     fn found<'t>(written: &str, text: &'t str) -> Option<&'t str> {
         let expression = Expression::new("the expression", written).unwrap_or_else(|bad| panic!("{bad}"));
         expression.regex.find(text).map(|found| found.as_str())

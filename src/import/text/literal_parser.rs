@@ -1,36 +1,36 @@
-//! What languages print of maps, lists and records, read as words in brackets: Python, Go, Java, Erlang, Rust, JavaScript,
+//! A lenient parser for maps, lists and records as printed by Python, Go, Java, Erlang, Rust, JavaScript,
 //! Ruby, Scala, Clojure, Haskell, TLA+ and others.
 //!
-//! They differ in brackets, quotes, what stands between two items and what between a name and its value. All of it is
-//! understood at once, and the names of types in front of brackets are passed over.
+//! These notations differ in their brackets, quotes, item separators and key-value separators. The parser
+//! accepts all of them at once, and skips type names before brackets.
 
 use std::fmt;
 
-/// A part of what was printed.
+/// An element of a printed map, list or record.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Item {
-    /// A name, a text or a number, and whether it stood in quotes.
+    /// A name, string or number, and whether it was quoted.
     Word(String, bool),
-    /// A name and what belongs to it.
+    /// A key and its value.
     Pair(String, Box<Self>),
-    /// What stands in brackets.
+    /// A bracketed sequence of items.
     Group(Vec<Self>),
 }
 
-/// How deep brackets may lie in one another.
+/// Maximum nesting depth of brackets.
 const MAX_DEPTH: usize = 50;
 
-/// What stands between a name and its value; the longer first.
+/// The separators between a key and its value, longest first.
 const BETWEEN: [&str; 7] = ["|->", "=>", "->", ":>", ":=", "=", ":"];
 
 impl Item {
-    /// The text of a word.
+    /// Returns the text of a `Word`, or `None` for other items.
     fn word(&self) -> Option<&str> {
         if let Self::Word(word, _) = self { Some(word) } else { None }
     }
 }
 
-/// As JSON nearly is, so that it can be read again.
+/// Formats the item in a JSON-like syntax that this module can parse again.
 impl fmt::Display for Item {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -48,18 +48,19 @@ impl fmt::Display for Item {
     }
 }
 
-/// Reads what was printed. What has brackets around it gives what is inside.
+/// Parses a printed value. If it is a single bracketed group, returns the items inside.
 ///
 /// # Errors
-/// What is wrong, in words, without the place.
+/// Returns an error message without a source location.
 pub(crate) fn read(text: &str) -> Result<Vec<Item>, String> {
     inside(Reader { text, at: 0, is_edn: false })
 }
 
-/// Reads Clojure's notation (EDN) loosely, for names and labels. There nothing stands between a name and its value: `[:r :x [1]]` are three items.
+/// Parses Clojure's EDN leniently, for extracting names and labels. EDN has no key-value separator, so
+/// `[:r :x [1]]` has three items.
 ///
 /// # Errors
-/// As those of [`read`].
+/// Fails in the same cases as [`read`].
 pub(crate) fn read_edn(text: &str) -> Result<Vec<Item>, String> {
     inside(Reader { text, at: 0, is_edn: true })
 }
@@ -72,7 +73,7 @@ fn inside(mut reader: Reader<'_>) -> Result<Vec<Item>, String> {
     }
 }
 
-/// How long the name of a process of Erlang is with which a text begins: `<0.85.0>`.
+/// Returns the length of the Erlang process ID, such as `<0.85.0>`, at the start of `text`.
 fn process(text: &str) -> Option<usize> {
     let inside = text.strip_prefix('<')?;
     let end = inside.find('>')?;
@@ -85,7 +86,7 @@ fn is_name_of_type(item: &Item) -> bool {
     matches!(item, Item::Word(word, false) if word.starts_with(char::is_alphabetic))
 }
 
-/// Whether a word may be the type of what stands in brackets behind it.
+/// Returns whether a word could be the type name before a bracketed value.
 fn is_type(word: &str) -> bool {
     word.starts_with(char::is_alphabetic) && word.chars().all(char::is_alphanumeric)
 }
@@ -93,7 +94,7 @@ fn is_type(word: &str) -> bool {
 struct Reader<'a> {
     text: &'a str,
     at: usize,
-    /// Whether names have neither a sign before their values nor a type.
+    /// Whether the input is EDN, which has neither key-value separators nor type names before brackets.
     is_edn: bool,
 }
 
@@ -112,13 +113,13 @@ impl<'a> Reader<'a> {
         is_next
     }
 
-    /// Items up to the end or to a closing bracket.
+    /// Parses items up to the closing bracket `close`, or to the end of the input if it is `None`.
     fn items(&mut self, close: Option<&str>, depth: usize) -> Result<Vec<Item>, String> {
         if depth > MAX_DEPTH {
             return Err("brackets lie too deep in one another".to_owned());
         }
         let mut found: Vec<Item> = Vec::new();
-        // Whether the last item may have a value behind it, and whether it is a type whose brackets follow.
+        // Whether the last item may be a key, and whether it may be a type name before brackets.
         let (mut is_open, mut is_type) = (false, false);
         loop {
             self.skip_blanks();
@@ -174,7 +175,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// What belongs to a name; the names of types in front of brackets are passed over.
+    /// Parses the value after a key, skipping any type name before brackets.
     fn value(&mut self, depth: usize) -> Result<Item, String> {
         self.skip_blanks();
         let value = self.item(depth)?;
@@ -213,7 +214,7 @@ impl<'a> Reader<'a> {
         for (open, close) in [("<<", ">>"), ("{", "}"), ("[", "]"), ("(", ")"), ("<", ">"), ("⟨", "⟩")] {
             if self.take(open) {
                 let items = self.items(Some(close), depth + 1)?;
-                // Erlang's texts are `<<"a">>`.
+                // Erlang's binary strings are written `<<"a">>`.
                 return Ok(match <[Item; 1]>::try_from(items) {
                     Ok([Item::Word(word, true)]) if open == "<<" => Item::Word(word, true),
                     Ok([one]) => Item::Group(vec![one]),
@@ -227,7 +228,8 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// A value of Clojure with its type, which tells one record from another: `#app.Point{:x 1}`.
+    /// Parses a tagged Clojure value such as `#app.Point{:x 1}`. A record keeps its tag, which distinguishes
+    /// it from other records.
     fn tagged(&mut self, depth: usize) -> Result<Item, String> {
         if depth > MAX_DEPTH {
             return Err("types lie too deep in one another".to_owned());
@@ -254,7 +256,8 @@ impl<'a> Reader<'a> {
                     if !inside.contains('\\') {
                         return Ok(inside.to_owned());
                     }
-                    // JSON lacks `\'`. Escaped backslashes are set aside first, since a quote may follow one.
+                    // JSON has no `\'` escape. Split at escaped backslashes first, since a quote may follow
+                    // one.
                     let pieces: Vec<_> = inside.split(r"\\").map(|it| it.replace(r"\'", "'")).collect();
                     return serde_json::from_str(&format!("\"{}\"", pieces.join(r"\\"))).map_err(|_| {
                         format!(
@@ -268,9 +271,9 @@ impl<'a> Reader<'a> {
         Err(format!("a name in the clock has no closing `{quote}`"))
     }
 
-    /// A word without quotes, and what it counts if that follows without a blank: `a:1`, `10.0.0.1:80:1`.
+    /// Parses an unquoted word, or a key and value joined by a colon, such as `a:1` or `10.0.0.1:80:1`.
     fn bare(&mut self) -> Result<Item, String> {
-        // Names of Clojure and Ruby begin with a colon, and are no types.
+        // Clojure keywords and Ruby symbols start with a colon, and are never type names.
         let rest = self.rest().strip_prefix(':').unwrap_or(self.rest());
         let is_keyword = rest.len() < self.rest().len();
         self.at = self.text.len() - rest.len();
@@ -290,7 +293,7 @@ impl<'a> Reader<'a> {
         let is_name = self.rest().starts_with(['=', '→']) || self.rest().starts_with("->");
         match word.rsplit_once(':').filter(|_| !self.is_edn && !is_name) {
             None => Ok(Item::Word(word.to_owned(), is_keyword)),
-            // The value follows, perhaps behind its type: `Clock:map[a:1]`.
+            // The value follows, possibly after its type: `Clock:map[a:1]`.
             Some((name, kind))
                 if kind.is_empty() || is_type(kind) && self.rest().starts_with(['[', '{', '(']) =>
             {

@@ -1,9 +1,9 @@
-//! All places where an expression matches, in a time that grows with the text and not with its square.
+//! Finds all matches of a regular expression in linear rather than quadratic time.
 //!
-//! One search takes linear time, but a thousand searches may each look at all that is left. Behind the start of a match
-//! the engine looks at no more lines than a match can hold; if an expression sets no limit, the text is searched in
-//! windows. What it may have looked at is counted, and an expression that looks again and again at the same is given up.
-//! Must not know what the expression is for.
+//! One search is linear, but each of many searches may scan all the remaining text. From the start of a
+//! match, the engine scans no more lines than a match can span. If that is unbounded, the text is searched in
+//! windows. The bytes that may have been scanned are counted, and the search fails if it rescans too much.
+//! Must not depend on the purpose of the expression.
 
 use std::ops::Range;
 
@@ -12,19 +12,20 @@ use regex::CaptureLocations;
 
 use super::expression::Expression;
 
-/// How many lines an expression without a limit may match. Each window has so many, and half of them again in the next.
+/// Number of lines per search window for expressions that can span any number of lines. Windows overlap by
+/// half.
 const MAX_LINES: usize = 256;
 
-/// How many bytes may be looked at: a second or two, and on top of that a few times the text.
+/// The base budget of bytes that a search may scan, which takes a second or two.
 const MAX_LOOKED_AT: u64 = 1 << 29;
 
-/// How often the whole text may be looked at besides.
+/// The additional scan budget, as a multiple of the text's length.
 const MAX_TIMES: u64 = 16;
 
-/// Calls `see` with the groups of each match, in order; places count from the start of `text`.
+/// Calls `see` with the capture groups of each match, in order. Offsets are relative to the start of `text`.
 ///
 /// # Errors
-/// What `see` refuses, or an expression that takes too long.
+/// Fails if `see` fails or the expression takes too long.
 pub(crate) fn each(
     what: &str,
     expression: &Expression,
@@ -34,7 +35,7 @@ pub(crate) fn each(
     within(MAX_LOOKED_AT + MAX_TIMES * text.len() as u64, what, expression, text, see)
 }
 
-/// The same, looking at no more than so many bytes.
+/// Calls `see` for each match, and fails once the budget of `left` scanned bytes is spent.
 fn within(
     mut left: u64,
     what: &str,
@@ -58,7 +59,7 @@ fn within(
             continue;
         };
         see(&groups)?;
-        // An empty match is one letter long, or there would be no end of them.
+        // Advance by one character after an empty match, to guarantee progress.
         let step = text[found.end()..].chars().next().map_or(1, char::len_utf8);
         at = if found.is_empty() { found.end() + step } else { found.end() };
         let end = windows.end_for(found.start());
@@ -73,20 +74,20 @@ fn within(
     Ok(())
 }
 
-/// How far the engine may look from a place.
+/// Computes how far the regex engine may scan from a given offset.
 struct Windows<'a> {
     text: &'a str,
-    /// How many lines a match can have at most.
+    /// Maximum number of lines in a match, or `None` if unbounded.
     lines: Option<usize>,
-    /// The line for which the end was found.
+    /// The byte range, within one line, for which the cached `end` is valid.
     first: Option<Range<usize>>,
     end: usize,
 }
 
 impl Windows<'_> {
-    /// The end of the last line that a match may touch that starts in the line of `at`.
+    /// Returns the furthest byte offset that a match can reach if it starts on the line containing `at`.
     fn end_for(&mut self, at: usize) -> usize {
-        // Within a line nothing changes, and a line may be the whole text.
+        // Cache the result per line, since one line may be the whole text.
         if self.first.as_ref().is_none_or(|first| !first.contains(&at)) {
             let lines = self.lines.unwrap_or(MAX_LINES);
             let mut ends = line_starts(&self.text[at..]).map(|end| at + end);
@@ -98,7 +99,8 @@ impl Windows<'_> {
         self.end
     }
 
-    /// Where to search next if nothing was found from `at` on; `None` if everything was searched.
+    /// Returns the start of the next window after a failed search from `at`, or `None` if the whole text was
+    /// searched.
     fn next(&mut self, at: usize) -> Option<usize> {
         let end = self.end_for(at);
         if self.lines.is_some() || end == self.text.len() {
@@ -108,7 +110,7 @@ impl Windows<'_> {
     }
 }
 
-/// Where the second line of a text begins, the third, and so on.
+/// Iterates over the byte offsets at which the second and later lines start.
 fn line_starts(text: &str) -> impl Iterator<Item = usize> + '_ {
     text.match_indices('\n').map(|(at, _)| at + 1)
 }
@@ -137,7 +139,8 @@ mod tests {
             let wanted: Vec<_> =
                 expression.regex.find_iter(&text).map(|found| (found.start(), found.end())).collect();
             let found = all(1 << 24, written, &text).expect("fast");
-            // The engine gives no empty match right behind another; here it does no harm.
+            // Unlike `find_iter`, this search may yield an empty match directly after another, which is
+            // harmless.
             let is_real = |place: &&(usize, usize)| place.0 < place.1;
             assert_eq!(
                 found.iter().filter(is_real).collect::<Vec<_>>(),

@@ -1,7 +1,7 @@
-//! JSON piece by piece: the members of an object and the elements of an array, each as the text that it is.
+//! Streams the members of a JSON object or the elements of an array as raw text slices.
 //!
-//! No more than one piece is ever looked at, so that a file of a hundred megabytes takes no more memory than itself, and
-//! depth takes none: what is not asked for is passed over without recursion. Must not know what the pieces mean.
+//! Only one value is examined at a time, so even a large file needs no extra memory. Nested values are
+//! skipped without recursion, so depth uses no stack. Must not depend on the meaning of the values.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -10,10 +10,10 @@ use lightcone_formats::BadLog;
 use serde::de::{Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
 use serde_json::value::RawValue;
 
-/// Calls `see` with the name and the text of each member of an object.
+/// Calls `see` with the key and raw value of each member of a JSON object.
 ///
 /// # Errors
-/// Where the text is no object, or what `see` says.
+/// Fails if the text is not an object or `see` fails.
 pub(crate) fn each_member<'a>(
     text: &'a str,
     see: impl FnMut(Cow<'a, str>, &'a str) -> Result<(), String>,
@@ -24,10 +24,10 @@ pub(crate) fn each_member<'a>(
     broken(done.and_then(|()| reader.end()), said)
 }
 
-/// Calls `see` with the text of each element of an array.
+/// Calls `see` with the raw text of each element of a JSON array.
 ///
 /// # Errors
-/// Where the text is no array, or what `see` says.
+/// Fails if the text is not an array or `see` fails.
 pub(crate) fn each_element<'a>(
     text: &'a str,
     see: impl FnMut(&'a str) -> Result<(), String>,
@@ -38,7 +38,7 @@ pub(crate) fn each_element<'a>(
     broken(done.and_then(|()| reader.end()), said)
 }
 
-/// A text in quotes, a number, a truth value; `None` for what has parts, and for null.
+/// Returns the text of a JSON string, number or boolean, or `None` for an object, array or null.
 pub(crate) fn scalar(text: &str) -> Option<Cow<'_, str>> {
     match text.as_bytes().first()? {
         b'"' => string(text),
@@ -47,7 +47,7 @@ pub(crate) fn scalar(text: &str) -> Option<Cow<'_, str>> {
     }
 }
 
-/// A text in quotes.
+/// Unquotes and unescapes a JSON string, or returns `None` for any other value.
 pub(crate) fn string(text: &str) -> Option<Cow<'_, str>> {
     let inside = text.strip_prefix('"')?.strip_suffix('"')?;
     if inside.contains('\\') {
@@ -57,26 +57,26 @@ pub(crate) fn string(text: &str) -> Option<Cow<'_, str>> {
     }
 }
 
-/// Where a piece begins in the text that it is a part of, in bytes.
+/// Returns the byte offset of the subslice `piece` within `whole`.
 pub(crate) fn offset(whole: &str, piece: &str) -> usize {
     piece.as_ptr().addr().saturating_sub(whole.as_ptr().addr()).min(whole.len())
 }
 
-/// Counts lines from piece to piece.
+/// Incrementally computes the line numbers of successive subslices of a text.
 pub(crate) struct Lines<'a> {
     whole: &'a str,
     line: u32,
-    /// Where the next line begins, if there is one.
+    /// The byte offset at which the next line starts, if there is one.
     next: Option<usize>,
 }
 
 impl<'a> Lines<'a> {
-    /// Of a text whose first line is 1.
+    /// Creates a line counter for `whole`, starting at line 1.
     pub(crate) fn of(whole: &'a str) -> Self {
         Self { whole, line: 1, next: begin_of_next(whole, 0) }
     }
 
-    /// The line where a piece begins; pieces come in order.
+    /// Returns the line on which the subslice `piece` starts. Calls must be made in text order.
     pub(crate) fn of_piece(&mut self, piece: &str) -> u32 {
         let at = offset(self.whole, piece);
         while let Some(next) = self.next.filter(|&next| next <= at) {
@@ -86,7 +86,8 @@ impl<'a> Lines<'a> {
         self.line
     }
 
-    /// The same for a text that was read from it. One that was unescaped is a copy, and gets the line of the piece before.
+    /// Returns the line of a string deserialised from the text. An unescaped string is a copy rather than a
+    /// subslice, so it gets the previously returned line.
     pub(crate) fn of_text(&mut self, text: &str) -> u32 {
         if self.whole.as_bytes().as_ptr_range().contains(&text.as_ptr()) {
             self.of_piece(text)
@@ -96,21 +97,22 @@ impl<'a> Lines<'a> {
     }
 }
 
-/// Where the line begins that follows after a place.
+/// Returns the byte offset after the first newline at or after `from`.
 fn begin_of_next(whole: &str, from: usize) -> Option<usize> {
-    // In pieces, since a whole file may be one line and a browser optimises the search only between its calls.
+    // Search in chunks, since a whole file may be one line and browsers switch to optimised code only between
+    // calls.
     const PIECE: usize = 1 << 12;
     let piece = whole.as_bytes().get(from..)?.chunks(PIECE).position(|piece| piece.contains(&b'\n'))?;
     let from = whole.ceil_char_boundary(from + piece * PIECE);
     Some(from + whole[from..].find('\n')? + 1)
 }
 
-/// Why a text was not read to its end.
+/// An error that stopped the iteration over a JSON object or array.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Broken {
-    /// It is not JSON at this line and column, counted from 1, for this reason.
+    /// Invalid JSON: the 1-based line and column, and the error message.
     Json(usize, usize, String),
-    /// What the caller said.
+    /// An error returned by the caller's callback.
     Said(String),
 }
 
@@ -136,7 +138,7 @@ impl Broken {
         Self::Json(error.line(), error.column(), why.to_owned())
     }
 
-    /// The same for a text that begins on a later line.
+    /// Adds `lines` to the error's line number, for JSON that starts later in a file.
     pub(crate) fn behind(self, lines: u32) -> Self {
         match self {
             Self::Json(line, column, why) => Self::Json(line + lines as usize, column, why),
@@ -145,7 +147,7 @@ impl Broken {
     }
 }
 
-/// A text that is not the JSON that was expected, with the place.
+/// Converts a JSON error to an import error with its line and column.
 pub(crate) fn bad_json(error: &serde_json::Error) -> BadLog {
     BadLog(Broken::of(error).to_string())
 }
@@ -158,7 +160,7 @@ fn broken(done: serde_json::Result<()>, said: Option<String>) -> Result<(), Brok
     }
 }
 
-/// A text that is taken as it stands where nothing in it is escaped.
+/// A deserialised string that borrows from the input unless it contains escapes.
 struct Name<'a>(Cow<'a, str>);
 
 impl<'de> Deserialize<'de> for Name<'de> {
@@ -183,7 +185,7 @@ impl<'de> Deserialize<'de> for Name<'de> {
     }
 }
 
-/// For a field that may be null: serde by itself copies a text that is inside an `Option`.
+/// Deserialises a nullable string without copying, which serde does not do by default inside an `Option`.
 pub(crate) fn borrowed<'de, D: Deserializer<'de>>(from: D) -> Result<Option<Cow<'de, str>>, D::Error> {
     Ok(Option::deserialize(from)?.map(|Name(text)| text))
 }
@@ -235,7 +237,7 @@ impl<'de, F: FnMut(&'de str) -> Result<(), String>> Visitor<'de> for Elements<'_
     }
 }
 
-/// The value of an object's member as it is written; `None` if there is none, or the text is no object.
+/// Returns the raw value of an object's member, or `None` if it is missing or the text is not an object.
 pub(crate) fn member<'a>(object: &'a str, wanted: &str) -> Option<&'a str> {
     let mut found = None;
     let _no_object = each_member(object, |name, value| {

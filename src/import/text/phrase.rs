@@ -1,64 +1,65 @@
-//! Sentences that tell of a message: `sends m1 to P2`, `received message m1 from P1`.
+//! Parses phrases that describe a message, such as `sends m1 to P2` or `received message m1 from P1`.
 //!
-//! What the word for it is followed by is the message's name, but for the words that say from whom or to whom. Must not know
-//! whose sentences they are, nor which others there are.
+//! The words after the verb form the message's name, except those that identify the sender or receiver. Must
+//! not depend on which host logged the phrase, or on other lines.
 
 pub(crate) use crate::graph::links::Role;
 
-/// What a sentence says of a message.
+/// A send or receive parsed from a phrase such as `sends m1 to P2`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Told<'a> {
-    /// [`Role::Sends`] or [`Role::Receives`].
+    /// The direction: [`Role::Sends`] or [`Role::Receives`].
     pub(crate) role: Role,
-    /// The words that may be its name; none if it has none.
+    /// The words that may form the message's name. Empty if the message is unnamed.
     pub(crate) name: Vec<&'a str>,
-    /// Who sent it, and to whom.
+    /// The sender, if the phrase names one.
     pub(crate) from: Option<&'a str>,
     pub(crate) to: Option<&'a str>,
-    /// Whether it is handed on to whoever it is for, which may come after its receipt.
+    /// Whether the phrase describes delivery to the application, which may follow an earlier receive.
     pub(crate) is_delivery: bool,
 }
 
 impl<'a> Told<'a> {
-    /// To whom, or from whom.
+    /// Returns the receiver of a send, or the sender of a receive.
     pub(crate) fn peer(&self) -> Option<&'a str> {
         if self.role == Role::Sends { self.to } else { self.from }
     }
 
-    /// Whether it tells which message it is.
+    /// Returns whether the phrase identifies its message, by name or by the other endpoint.
     pub(crate) fn is_whole(&self) -> bool {
         !self.name.is_empty() || self.peer().is_some()
     }
 
-    /// Whoever the sentence says it of.
+    /// Returns the acting host: the sender of a send, or the receiver of a receive.
     pub(crate) fn own(&self) -> Option<&'a str> {
         if self.role == Role::Sends { self.from } else { self.to }
     }
 }
 
-/// Words behind which the sender stands, and the receiver.
+/// Words that introduce the sender. `TO` lists those that introduce the receiver.
 const FROM: [&str; 4] = ["from", "<-", "von", "de"];
 const TO: [&str; 5] = ["to", "->", "=>", "para", "à"];
 
-/// Other words with which a name ends.
+/// Words that end a message's name without introducing a sender or receiver.
 const ENDS: [&str; 8] = ["at", "via", "for", "on", "in", "and", "-", "after"];
 
-/// Words between a name and what became of it: `m1 was sent`.
+/// Auxiliary verbs that may separate a message's name from the verb, as in `m1 was sent`.
 const BETWEEN: [&str; 6] = ["was", "is", "were", "been", "has", "being"];
 
-/// Words that say what kind of thing has the name behind them.
+/// Articles and generic nouns that may precede a message's name.
 const KINDS: [&str; 7] = ["a", "an", "the", "message", "msg", "packet", "id"];
 
-/// The same for whoever sends and receives.
+/// Generic nouns that may precede a host's name.
 const ACTORS: [&str; 10] =
     ["process", "node", "server", "client", "worker", "peer", "site", "replica", "host", "machine"];
 
-/// Whether a word says what kind of thing the next one names: `node 3`.
+/// Returns whether a word is an article or generic noun before a name, like `node` in `node 3`.
 pub(crate) fn is_kind(word: &str) -> bool {
     KINDS.iter().chain(&ACTORS).any(|kind| kind.eq_ignore_ascii_case(word))
 }
 
-/// Whether two words are one name: `worker 1`, `Node B`; and where a name stands, `General A`.
+/// Returns whether two words form one name, such as `worker 1` or `Node B`. If `is_place` says that a host is
+/// expected, any capitalised title also counts, as in `General A`.
 pub(crate) fn is_numbered(kind: &str, own: &str, is_place: bool) -> bool {
     let is_title = kind.starts_with(char::is_uppercase)
         && kind.chars().skip(1).all(char::is_lowercase)
@@ -69,7 +70,7 @@ pub(crate) fn is_numbered(kind: &str, own: &str, is_place: bool) -> bool {
         && (is_letter || !own.is_empty() && own.bytes().all(|it| it.is_ascii_digit()))
 }
 
-/// Parts of words for sending and receiving, and words that are them as a whole.
+/// The substrings and the whole words that mean "send". `RECEIVES` has the same structure.
 const SENDS: ([&str; 15], [&str; 5]) = (
     [
         "send",
@@ -95,8 +96,8 @@ const RECEIVES: ([&str; 10], [&str; 4]) = (
     ["rx", "got", "gets", "riceve"],
 );
 
-/// Whether an event with this word sends or receives. Whoever does is none, and neither is a place in a program:
-/// `consumer`, `node.send:42`.
+/// Classifies a lower-case word as a send or receive verb. Agent nouns such as `consumer` and source
+/// locations such as `node.send:42` give `None`.
 pub(crate) fn verb(word: &str) -> Option<Role> {
     let letters = word.trim_end_matches(|it: char| !it.is_alphabetic());
     let is_actor = ["er", "ers"].iter().any(|end| letters.ends_with(end)) && !letters.contains("deliver");
@@ -115,10 +116,11 @@ pub(crate) fn verb(word: &str) -> Option<Role> {
     }
 }
 
-/// A word without the signs around it. A bracket stays that closes one within: `Ping(7)`.
+/// Strips punctuation from both ends of a word, but keeps a closing bracket that is matched inside it, as in
+/// `Ping(7)`.
 pub(crate) fn trimmed(word: &str, is_sign: impl Fn(char) -> bool + Copy) -> &str {
     let inner = word.trim_start_matches(is_sign);
-    // A process of Elixir is one of Erlang: `#PID<0.85.0>`.
+    // Treat Elixir's `#PID<0.85.0>` like an Erlang process ID.
     let inner = inner.strip_prefix("#PID<").unwrap_or(inner);
     let end = inner.trim_end_matches(is_sign).len();
     let is_open = |(open, close): &(char, char)| {
@@ -128,7 +130,7 @@ pub(crate) fn trimmed(word: &str, is_sign: impl Fn(char) -> bool + Copy) -> &str
     &inner[..end + usize::from(closes)]
 }
 
-/// The words of a sentence without the signs around them.
+/// Splits text into words without their surrounding punctuation.
 pub(crate) fn words(text: &str) -> impl Iterator<Item = &str> + Clone {
     let trimmed = text.split_whitespace().map(|word| match word {
         "->" | "=>" | "<-" | "-" => word,
@@ -137,13 +139,14 @@ pub(crate) fn words(text: &str) -> impl Iterator<Item = &str> + Clone {
     trimmed.filter(|word| !word.is_empty())
 }
 
-/// Whether a word stands behind the name of a message, and is none.
+/// Returns whether a word, such as `to` or `via`, ends a message's name.
 pub(crate) fn is_end(word: &str) -> bool {
     let all = FROM.iter().chain(&TO).chain(&ENDS).chain(&["by", "with"]);
     all.into_iter().any(|end| end.eq_ignore_ascii_case(word))
 }
 
-/// What the words of a sentence say of a message. A word that names a host is no message's name.
+/// Parses words as a send or receive, or returns `None` if they have no such verb. `is_host` identifies host
+/// names, which are not used as message names.
 pub(crate) fn told<'a>(words: &[&'a str], is_host: impl Fn(&str) -> bool) -> Option<Told<'a>> {
     let (at, role) =
         (0..).zip(words).find_map(|(at, word): (usize, _)| Some((at, verb(&word.to_lowercase())?)))?;
@@ -152,7 +155,8 @@ pub(crate) fn told<'a>(words: &[&'a str], is_host: impl Fn(&str) -> bool) -> Opt
     let mut told = Told { role, name: Vec::new(), from: None, to: None, is_delivery };
     let (mut rest, mut is_over) = (&words[at + 1..], false);
     while let [word, behind @ ..] = rest {
-        // In `sends message 2` and `sends vote 2 to 3` the number is the message's, even if a host has the same.
+        // In `sends message 2` and `sends vote 2 to 3`, the 2 identifies the message even if a host has that
+        // name.
         let before = words[words.len() - rest.len() - 1];
         let peer: &[&str] = if role == Role::Sends { &TO } else { &FROM };
         let is_id = word.bytes().all(|it| it.is_ascii_digit())
@@ -162,7 +166,7 @@ pub(crate) fn told<'a>(words: &[&'a str], is_host: impl Fn(&str) -> bool) -> Opt
         let is_by = word.eq_ignore_ascii_case("by");
         let is_from = is_of(&FROM, word) || is_by && role == Role::Sends;
         if is_from || is_by || is_of(&TO, word) {
-            // `to the server`, and `to a` where that is a name.
+            // Skip generic words, but fall back on the last word, as in `to the server` or `to a`.
             let behind_kinds = behind.iter().position(|word| !is_kind(word));
             let place = behind_kinds.or(behind.len().checked_sub(1));
             let place = place.filter(|&place| !is_of(&FROM, behind[place]) && !is_of(&TO, behind[place]));
@@ -184,7 +188,7 @@ pub(crate) fn told<'a>(words: &[&'a str], is_host: impl Fn(&str) -> bool) -> Opt
         }
     }
     if told.name.is_empty() {
-        // `SEND ping -> node-2`: what stands where its host might is the message.
+        // In `SEND ping -> node-2`, the word in the host's position is the message.
         let end = if role == Role::Sends { &mut told.from } else { &mut told.to };
         told.name.extend(end.take_if(|name| !is_host(name)));
     }

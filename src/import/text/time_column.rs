@@ -1,7 +1,8 @@
-//! The times of a column or JSON field, whose spelling only all of them together settle.
+//! Infers the timestamp format of a column or JSON field from all of its values.
 //!
-//! `7` is seven seconds beside `4.5`, `1,204` is a fraction beside `3,25`, and `03/05/2024` is in May beside `14/05/2024`. A
-//! [`Survey`] sees every time and gives the [`Style`] in which to read them, and doubts where it cannot tell.
+//! `7` means seven seconds if `4.5` also occurs, `1,204` is a fraction if `3,25` occurs, and `03/05/2024` is
+//! in May if `14/05/2024` occurs. A [`Survey`] examines every value, chooses the [`Style`] for parsing them,
+//! and warns about remaining ambiguities.
 
 use std::ops::Range;
 
@@ -10,30 +11,30 @@ use super::times;
 /// Nanoseconds in a second.
 const SECOND: i128 = 1_000_000_000;
 
-/// Days since 1900 that a spreadsheet writes for the years 2000 to 2099.
+/// The range of spreadsheet serial dates (days since 1900) for the years 2000 to 2099.
 const SERIAL_DAYS: Range<i128> = 36_526..73_051;
 
-/// Decimals that a serial date needs to tell seconds.
+/// Number of decimal places that a spreadsheet serial date needs to resolve seconds.
 const SERIAL_DECIMALS: usize = 5;
 
-/// The signs that may be a decimal mark.
+/// The characters that may be a decimal separator.
 const MARKS: [char; 2] = ['.', ','];
 
-/// The signs that can only separate thousands.
+/// The characters that can only be a thousands separator.
 const GROUPS: [char; 5] = [' ', '\u{a0}', '\u{202f}', '\'', '’'];
 
-/// How the times of a column are spelt.
+/// The timestamp format of a column.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Style {
-    /// Whether whole numbers are seconds, since other numbers have fractions.
+    /// Whether integers are seconds, because other values in the column have fractions.
     is_seconds: bool,
-    /// The mark that is known to separate thousands.
+    /// The character known to be the thousands separator, if any.
     group: Option<char>,
     is_day_first: bool,
 }
 
 impl Style {
-    /// A time as [`times::reading`] gives it.
+    /// Parses a timestamp in this format, with the same result units as [`times::reading`].
     pub(crate) fn reading(self, text: &str) -> Option<i64> {
         let text = text.trim();
         if let (false, Ok(whole)) = (self.is_seconds, text.parse()) {
@@ -48,34 +49,35 @@ impl Style {
         }
     }
 
-    /// A duration without a unit, which has that of the number `begin`.
+    /// Parses a duration without a unit, assuming the unit of the numeric start time `begin`.
     pub(crate) fn duration(self, text: &str, begin: &str) -> Option<i64> {
         let begin = Number::of(begin.trim(), self.group)?;
         Number::of(text.trim(), self.group)?.in_unit(self.counts_seconds(&begin))
     }
 
-    /// Larger numbers than these are milliseconds or finer, whatever follows their point.
+    /// Returns whether a number is in seconds. Values above `u32::MAX` are milliseconds or finer, even with a
+    /// fraction.
     fn counts_seconds(self, number: &Number) -> bool {
         (self.is_seconds || number.is_decimal) && number.billionths.abs() / SECOND <= u32::MAX.into()
     }
 }
 
-/// A duration with its unit, as Go and protobuf write it: `250ms`, `0.25s`. In nanoseconds.
+/// Parses a Go or protobuf duration, such as `250ms` or `0.25s`, into nanoseconds.
 pub(crate) fn duration_with_unit(text: &str) -> Option<i64> {
     let units = [("ns", 1), ("us", 1_000), ("µs", 1_000), ("ms", 1_000_000), ("s", SECOND)];
     let (number, unit) = units.into_iter().find_map(|(name, unit)| Some((text.strip_suffix(name)?, unit)))?;
     (Number::of(number.trim(), None)?.billionths.checked_mul(unit)? / SECOND).try_into().ok()
 }
 
-/// A decimal number, exact to nine places.
+/// A decimal number, exact to nine decimal places.
 struct Number {
     billionths: i128,
-    /// Whether it has a decimal mark or an exponent.
+    /// Whether the number has a decimal separator or an exponent.
     is_decimal: bool,
-    /// Its decimal mark, as an index into [`MARKS`].
+    /// The number's decimal separator, as an index into [`MARKS`].
     mark: Option<usize>,
     decimals: usize,
-    /// Whether that mark may as well separate thousands: `1,204`.
+    /// Whether the decimal separator could instead separate thousands, as in `1,204`.
     is_ambiguous: bool,
 }
 
@@ -88,7 +90,7 @@ impl Number {
         };
         let is_digits = |text: &str| text.bytes().all(|it| it.is_ascii_digit());
         let is_lead = |text: &str| (1..=3).contains(&text.len()) && !text.starts_with('0') && is_digits(text);
-        // The last mark is the decimal one, unless it comes twice.
+        // The last separator is the decimal one, unless it occurs more than once.
         let last = text.rfind(MARKS).map(|at| (at, usize::from(text[at..].starts_with(','))));
         let last = last.filter(|&(at, mark)| !text[..at].contains(MARKS[mark]));
         let is_ambiguous =
@@ -117,20 +119,21 @@ impl Number {
         })
     }
 
-    /// In nanoseconds if it counts seconds, and else as the whole number that it is.
+    /// Converts the number from seconds to nanoseconds if `is_seconds` is set, and otherwise truncates it to
+    /// an integer.
     fn in_unit(&self, is_seconds: bool) -> Option<i64> {
         (self.billionths / if is_seconds { 1 } else { SECOND }).try_into().ok()
     }
 }
 
-/// A date in numbers, with or without a time of day.
+/// A numeric date with an optional time of day.
 struct Date<'a> {
     year: u16,
-    /// Month and day in the order of the text.
+    /// The month and day, in the order in which they were written.
     pair: [u16; 2],
-    /// Whether the day comes first, if the text shows it.
+    /// Whether the day precedes the month, or `None` if this date is ambiguous.
     is_day_first: Option<bool>,
-    /// Whether it shows that for the other dates of its column as well.
+    /// Whether the year comes last. Only such dates indicate the day and month order of the whole column.
     has_year_last: bool,
     time: &'a str,
 }
@@ -162,7 +165,7 @@ impl<'a> Date<'a> {
         let Self { year, pair: [first, second], time, .. } = *self;
         let (month, day) =
             if self.is_day_first.unwrap_or(is_day_first) { (second, first) } else { (first, second) };
-        // Spreadsheets leave out the seconds, or the whole time.
+        // Spreadsheets may omit the seconds or the whole time.
         let (clock, rest) =
             time.split_at(time.find(|it: char| !it.is_ascii_digit() && it != ':').unwrap_or(time.len()));
         let filled = match clock.matches(':').count() {
@@ -174,31 +177,33 @@ impl<'a> Date<'a> {
     }
 }
 
-/// A line and what stands there.
+/// The line number and text of the first example of a case, if one was seen.
 type Example = Option<(u32, String)>;
 
-/// What the times of a column show of their spelling.
+/// Evidence about a column's timestamp format, collected from its values.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Survey {
-    /// For each of [`MARKS`], whether it is surely decimal somewhere, and where it may be.
+    /// For each of [`MARKS`], whether some value definitely uses it as a decimal separator. `ambiguous` holds
+    /// an uncertain use of each.
     is_decimal: [bool; 2],
     ambiguous: [Example; 2],
     has_exponent: bool,
-    /// A number that looks like a serial date, and whether any cannot be one.
+    /// A value that looks like a spreadsheet serial date. `has_no_serial` is set if any number cannot be one.
     serial: Example,
     has_no_serial: bool,
-    /// Whether a date surely has its month first, and whether one has its day first.
+    /// Whether any date definitely has the month first (index 0) or the day first (index 1).
     orders: [bool; 2],
-    /// A date that may have either, the first of all dates, and whether another day occurs.
+    /// A date whose day and month order is ambiguous. This matters only if some date differs from
+    /// `first_day`, which sets `has_other_day`.
     either: Example,
     first_day: Option<[u16; 2]>,
     has_other_day: bool,
-    /// A text that is no time.
+    /// The first value that could not be parsed as a time.
     unreadable: Example,
 }
 
 impl Survey {
-    /// Takes in a time.
+    /// Records the evidence from one timestamp.
     pub(crate) fn see(&mut self, line: u32, text: &str) {
         let text = text.trim();
         let example = || (line, text.chars().take(40).collect());
@@ -227,7 +232,7 @@ impl Survey {
         }
     }
 
-    /// The style that fits all times.
+    /// Returns the timestamp format that fits all values seen.
     pub(crate) fn style(&self) -> Style {
         let group = match self.is_decimal {
             [true, false] => Some(1),
@@ -242,7 +247,7 @@ impl Survey {
         }
     }
 
-    /// What is unreadable or ambiguous, each with the first line that shows it.
+    /// Returns warnings about unparsable or ambiguous timestamps, each with the first affected line.
     pub(crate) fn doubts(&self) -> impl Iterator<Item = (u32, String)> {
         let doubts = [
             (
@@ -277,7 +282,8 @@ impl Survey {
 mod tests {
     use super::*;
 
-    /// The readings of a column in milliseconds, and the lines of its doubts.
+    /// Parses a column of timestamps. Returns the values in milliseconds and the line numbers of any
+    /// warnings.
     fn column(texts: &[&str]) -> (Vec<Option<i64>>, Vec<u32>) {
         let mut survey = Survey::default();
         (1..).zip(texts).for_each(|(line, text)| survey.see(line, text));
@@ -325,7 +331,7 @@ mod tests {
         assert_eq!(column(&["03/05/2024 10:00:00", "03/06/2024 10:00:00"]).1, [1]);
         assert_eq!(column(&["45356", "45356.416678"]).1, [2]);
         assert_eq!(column(&["1.5", "", "#N/A"]), (vec![Some(1_500), None, None], vec![3]));
-        // Within one day the order of day and month changes no difference.
+        // If all dates are the same day, the order of day and month does not affect time differences.
         assert!(column(&["03/05/2024 10:00:00", "03/05/2024 11:00:00"]).1.is_empty());
     }
 }

@@ -1,12 +1,13 @@
-//! Readings of clocks as logs write them: whole numbers, seconds with a fraction, times of a day, and dates (ISO 8601, RFC 3339,
-//! and those that name the month, as syslog and web servers write them).
+//! Parses log timestamps: integers, fractional seconds, times of day, and dates (ISO 8601, RFC 3339, and the
+//! month-name formats of syslog and web servers).
 //!
-//! Must not know whose readings they are.
+//! Must not depend on which host a timestamp belongs to.
 
-/// The largest year of a date.
+/// The latest year accepted in a date.
 const YEAR_LAST: i64 = 2_200;
 
-/// A reading as a number: a whole one as it stands, in whatever unit it is; all others as nanoseconds since 1970.
+/// Parses a timestamp. An integer is returned unchanged, in its unknown unit; other formats become
+/// nanoseconds since 1970.
 pub(crate) fn reading(text: &str) -> Option<i64> {
     let text = text.trim();
     if let Ok(number) = text.parse() {
@@ -16,11 +17,12 @@ pub(crate) fn reading(text: &str) -> Option<i64> {
     found.or_else(|| with_month(text)).or_else(|| half_day(text))
 }
 
-/// The reading with which a line begins, and what stands behind it. A number alone may be anything.
+/// Parses the timestamp at the start of a line, and returns it with the rest of the line. A bare integer is
+/// too ambiguous to count.
 pub(crate) fn leading(line: &str) -> Option<(i64, &str)> {
-    /// How many words a reading may have: `Mon Mar 4 10:00:01 UTC 2024`.
+    /// Maximum number of words in a timestamp, as in `Mon Mar 4 10:00:01 UTC 2024`.
     const MAX_WORDS: usize = 6;
-    /// The least that a reading has, in bytes.
+    /// Minimum length of a timestamp, in bytes.
     const SHORTEST: usize = "1:02:03".len();
     let is_around = |it: char| it.is_whitespace() || "[](),:;|".contains(it);
     let begin = without_mark(line.trim_start_matches(is_around));
@@ -48,8 +50,8 @@ pub(crate) fn leading(line: &str) -> Option<(i64, &str)> {
     Some((reading, rest.strip_prefix("- ").unwrap_or(rest)))
 }
 
-/// A line without what some write before the time: `<14>1 ` (RFC 5424), the letter of a level as in `I 2024-…`, and the same with
-/// the day of the year, as in `I0304 ` (glog).
+/// Strips a prefix before the timestamp: a syslog priority such as `<14>1 ` (RFC 5424), a level letter as in
+/// `I 2024-…`, or glog's level and date, as in `I0304 `.
 fn without_mark(line: &str) -> &str {
     let is_number = |text: &str| !text.is_empty() && text.bytes().all(|it| it.is_ascii_digit());
     let behind = line.strip_prefix('<').and_then(|rest| rest.split_once('>'));
@@ -67,14 +69,15 @@ fn without_mark(line: &str) -> &str {
     }
 }
 
-/// Months as logs name them.
+/// Abbreviated month names.
 const MONTHS: [&str; 12] =
     ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
-/// Words of a date that say nothing more.
+/// Weekday and time zone names that are ignored in a date.
 const DAYS: [&str; 9] = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun", "UTC", "GMT"];
 
-/// `Mar  4 10:00:01`, `04/Mar/2024:10:00:01 +0000`, `Mon, 04 Mar 2024 10:00:01 GMT`. Syslog writes no year.
+/// Parses a date with a month name, such as `Mar  4 10:00:01`, `04/Mar/2024:10:00:01 +0000` or
+/// `Mon, 04 Mar 2024 10:00:01 GMT`. The year, which syslog omits, defaults to 1970.
 fn with_month(text: &str) -> Option<i64> {
     let (mut year, mut month, mut day, mut time, mut zone) = ("1970", None, None, None, "");
     for word in text.split([' ', '/', ',']).filter(|word| !word.is_empty()) {
@@ -96,7 +99,7 @@ fn with_month(text: &str) -> Option<i64> {
     date(&format!("{year}-{}-{}T{}{zone}", month?, day?, time?))
 }
 
-/// `10:00:01 PM`, with a date or without.
+/// Parses a 12-hour time such as `10:00:01 PM`, with an optional date.
 fn half_day(text: &str) -> Option<i64> {
     const HOUR: i64 = 3_600_000_000_000;
     let (time, half) = text.rsplit_once(' ')?;
@@ -111,17 +114,17 @@ fn half_day(text: &str) -> Option<i64> {
     })
 }
 
-/// `10:30:00.25`: nanoseconds since midnight.
+/// Parses a time such as `10:30:00.25` into nanoseconds since midnight.
 fn time_of_day(text: &str) -> Option<i64> {
     const SHORTEST: usize = "1:02:03".len();
     date(&format!("1970-01-01T{text}")).filter(|_| text.len() >= SHORTEST)
 }
 
-/// `1700000000.25`.
+/// Parses fractional seconds such as `1700000000.25` into nanoseconds.
 fn seconds(text: &str) -> Option<i64> {
     let (whole, fraction) = text.split_once('.')?;
     let (whole, nanos) = (whole.parse::<i64>().ok()?, nanos(fraction)?);
-    // More than these are no seconds, but whole numbers that were written with a point.
+    // Larger values are not seconds, but integers in a finer unit written with a decimal point.
     if whole > i64::from(u32::MAX) {
         Some(whole)
     } else {
@@ -129,18 +132,19 @@ fn seconds(text: &str) -> Option<i64> {
     }
 }
 
-/// The digits behind a decimal point, of a second.
+/// Converts the fractional digits of a second to nanoseconds.
 fn nanos(fraction: &str) -> Option<i64> {
     let is_number = !fraction.is_empty() && fraction.bytes().all(|byte| byte.is_ascii_digit());
     let digits = fraction.bytes().chain(std::iter::repeat(b'0')).take(9);
     is_number.then(|| digits.fold(0, |sum, digit| sum * 10 + i64::from(digit - b'0')))
 }
 
-/// `2026-03-01T12:30:00.25+01:00`, with a blank for the `T` if need be; without a zone it is taken as UTC.
+/// Parses a date such as `2026-03-01T12:30:00.25+01:00` into nanoseconds since 1970. A space may replace the
+/// `T`, and the zone defaults to UTC.
 fn date(text: &str) -> Option<i64> {
     let (day, time) = text.split_once(['T', 't', ' '])?;
     let [year, month, day] = match numbers::<3>(day, '-').or_else(|| numbers::<3>(day, '/'))? {
-        // `05/31/2024`, or `31/05/2024` where no month is meant.
+        // `05/31/2024`, or `31/05/2024` if the first number cannot be a month.
         [day @ 13..=31, month, year @ 1_000..=YEAR_LAST] | [month, day, year @ 1_000..=YEAR_LAST] => {
             [year, month, day]
         }
@@ -153,7 +157,7 @@ fn date(text: &str) -> Option<i64> {
     let (clock, fraction) = time.split_once(['.', ',']).unwrap_or((time, "0"));
     let [hour, minute, second] = numbers::<3>(clock, ':')?;
     let is_date = (1970..=YEAR_LAST).contains(&year) && (1..=12).contains(&month) && (1..=31).contains(&day);
-    // A date without a year stands in 1970, and may be a leap day.
+    // A date without a year is placed in 1970, but may still be a leap day.
     let leap = i64::from(year == 1970 && month == 2);
     let is_in_month = || days(year, month, day) < days(year + month / 12, month % 12 + 1, 1) + leap;
     if !is_date || !is_in_month() || hour > 23 || minute > 59 || second > 60 {
@@ -163,7 +167,7 @@ fn date(text: &str) -> Option<i64> {
     seconds.checked_mul(1_000_000_000)?.checked_add(nanos(fraction)?)
 }
 
-/// `Z`, `+01:00` or `-0930`, in seconds.
+/// Parses a UTC offset such as `Z`, `+01:00` or `-0930` into seconds.
 fn zone(text: &str) -> Option<i64> {
     let sign = match text.as_bytes().first()? {
         b'+' => 1,
@@ -181,7 +185,8 @@ fn numbers<const N: usize>(text: &str, between: char) -> Option<[i64; N]> {
     parts?.try_into().ok()
 }
 
-/// The days from 1970-01-01 to a date of the Gregorian calendar: years begin in March, so that a leap day is the last.
+/// Returns the number of days from 1970-01-01 to a Gregorian date. The calculation starts each year in March,
+/// so that the leap day comes last.
 fn days(year: i64, month: i64, day: i64) -> i64 {
     let (year, month) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
     let of_year = 365 * year + year / 4 - year / 100 + year / 400;
