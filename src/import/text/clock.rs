@@ -316,7 +316,7 @@ mod tests {
     }
 
     #[test]
-    fn clocks_are_read_as_they_are_written() {
+    fn json_clocks_are_parsed() {
         check("{}", Ok(""));
         check("{\"a\":1}", Ok("a 1"));
         check(" { \"a\" : 1 ,\t\"b\":0, \"c d\":17 } ", Ok("a 1, c d 17"));
@@ -327,7 +327,7 @@ mod tests {
     }
 
     #[test]
-    fn plain_clocks_are_read_as_all_are() {
+    fn fast_clock_parser_agrees_with_the_general_parser() {
         let (mut plain, all) = (0, 4_usize.pow(6));
         for number in 0..all {
             // Try every combination of these six parts. Most are not valid clocks.
@@ -360,7 +360,7 @@ mod tests {
     }
 
     #[test]
-    fn clocks_are_read_as_languages_print_them() {
+    fn clocks_are_parsed_in_the_syntax_of_many_languages() {
         for text in [
             "{'A': 1, 'n 2': 17}", // Python
             "OrderedDict([('A', 1), ('n 2', 17)])",
@@ -412,7 +412,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_clock_is_refused_in_words() {
+    fn invalid_clocks_are_rejected_with_an_explanation() {
         check("", Err("is no vector clock"));
         check("7", Err("as Lamport's is"));
         check("soon", Err("is no vector clock"));

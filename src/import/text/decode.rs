@@ -150,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn utf_16_is_read_in_both_orders() {
+    fn utf_16_is_decoded_in_both_byte_orders() {
         let units = || "\u{feff}a\u{e9}".encode_utf16();
         for bytes in [
             units().flat_map(u16::to_le_bytes).collect::<Vec<_>>(),

@@ -394,7 +394,7 @@ mod tests {
     }
 
     #[test]
-    fn javascript_is_read_as_javascript() {
+    fn translated_expressions_keep_javascript_semantics() {
         assert_eq!(found("(?<clock>{.*})", "x {\"a\":1} y"), Some("{\"a\":1}"));
         assert_eq!(found("a{2}b{,3}", "aab{,3}"), Some("aab{,3}"));
         assert_eq!(found("{2}", "{2}"), Some("{2}"));
@@ -420,7 +420,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_linear_engine_cannot_do_is_refused_by_name_and_place() {
+    fn unsupported_and_invalid_syntax_is_rejected_with_its_column() {
         let check = |written: &str, expected: &str| {
             let bad = Expression::new("the expression", written).expect_err(written);
             assert!(bad.0.contains(expected), "{bad}");
@@ -448,7 +448,7 @@ mod tests {
     }
 
     #[test]
-    fn the_lines_of_a_match_are_bounded_where_they_can_be() {
+    fn newline_bound_of_a_match_is_computed_where_possible() {
         let lines = |written: &str| Expression::new("", written).expect("fine").line_feeds;
         assert_eq!(lines("(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)"), Some(1));
         assert_eq!(lines("a\\nb\\n?"), Some(2));

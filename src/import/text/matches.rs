@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn matches_are_those_that_the_engine_finds_in_the_whole() {
+    fn windowed_search_finds_the_same_matches_as_a_full_search() {
         let text = "a1\nb\n\na2 a3\nä4\n".repeat(400);
         for written in
             ["a\\d", "a\\d\\n", "^.*$", "\\s+", "b\\n\\na", "ä?", "x", "a[^ab]*a", "a2[\\s\\S]*?b", ""]
@@ -151,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn an_expression_that_looks_to_the_end_again_and_again_is_given_up() {
+    fn quadratic_rescanning_exceeds_the_search_budget() {
         let text = "a".repeat(3 << 10);
         for written in ["a(?:.*b)?", "a(?:[^b]*b)?", "a(?:\\s*.*b)?"] {
             let bad = all(1 << 20, written, &text).expect_err("a square");

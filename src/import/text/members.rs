@@ -263,7 +263,7 @@ mod tests {
     }
 
     #[test]
-    fn pieces_are_the_text_that_they_are() {
+    fn members_and_elements_are_returned_as_raw_slices() {
         let found =
             members(" {\"a\": 1, \"b\\u0063\":[1, {\"x\": 2}],\n\"c\":\"q\\\"\"} ").expect("an object");
         assert_eq!(found, ["a=1", "bc=[1, {\"x\": 2}]", "c=\"q\\\"\""]);
@@ -282,7 +282,7 @@ mod tests {
     }
 
     #[test]
-    fn depth_takes_no_stack_and_what_is_broken_says_where() {
+    fn deep_nesting_uses_no_stack_and_errors_have_positions() {
         let deep = format!("{{\"a\":{}{}}}", "[".repeat(1 << 20), "]".repeat(1 << 20));
         assert_eq!(members(&deep).map(|found| found.len()), Ok(1));
         assert!(

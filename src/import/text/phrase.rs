@@ -206,7 +206,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn sentences_tell_of_messages() {
+    fn phrases_are_parsed_into_direction_name_and_peer() {
         for (text, expected) in [
             ("sends m1 to P2", Some((Role::Sends, "m1", Some("P2")))),
             ("Received message 17 from Process 2.", Some((Role::Receives, "17", Some("2")))),

@@ -312,7 +312,7 @@ mod tests {
     }
 
     #[test]
-    fn one_date_settles_the_order_of_all() {
+    fn one_unambiguous_date_determines_day_and_month_order() {
         // `date -u -d '2024-03-05 10:00' +%s`, and nine days later.
         let expected = (vec![Some(1_709_632_800_000), Some(1_710_410_400_000)], vec![]);
         for texts in [
@@ -326,7 +326,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_settled_is_doubted() {
+    fn ambiguous_or_unparsable_times_produce_warnings() {
         assert_eq!(column(&["7", "1,204"]).1, [2]);
         assert_eq!(column(&["03/05/2024 10:00:00", "03/06/2024 10:00:00"]).1, [1]);
         assert_eq!(column(&["45356", "45356.416678"]).1, [2]);

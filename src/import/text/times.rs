@@ -199,7 +199,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn readings_are_read_as_they_are_written() {
+    fn timestamps_are_parsed_in_all_supported_formats() {
         assert_eq!(reading("256824314877178"), Some(256_824_314_877_178));
         assert_eq!(reading(" 1700000000.25 "), Some(1_700_000_000_250_000_000));
         assert_eq!(reading("1970-01-01T00:00:00Z"), Some(0));
@@ -221,7 +221,7 @@ mod tests {
     }
 
     #[test]
-    fn lines_begin_with_readings_as_loggers_write_them() {
+    fn leading_timestamps_of_common_loggers_are_recognised() {
         for line in [
             "10:00:01 ann sends",
             "[10:00:01] ann sends",
@@ -241,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_reading_is_none() {
+    fn invalid_timestamps_are_rejected() {
         for text in [
             "",
             "soon",
