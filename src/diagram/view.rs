@@ -1,6 +1,7 @@
-//! How a run is looked at, as plain data: which lanes, along which axis, from where to where, through whose eyes.
+//! The display settings for a run, as plain data: lanes, axis, visible range and point of view.
 //!
-//! Looking changes nothing, so a view is part of a link and never of a run. Must not know how it is drawn.
+//! These settings do not affect the simulation, so they belong to a shared link but never to a run. Must not
+//! depend on how a diagram is drawn.
 
 use lightcone_analysis::Frontier;
 use lightcone_analysis::history::Level;
@@ -9,45 +10,47 @@ use lightcone_words::english;
 
 use crate::look::Look;
 
-/// How much of the run a node's view shows.
+/// How much of the run is shown from one node's point of view.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Sight {
-    /// What it saw: its own events.
+    /// Only the node's own events.
     #[default]
     Saw,
-    /// The most it could have been told: the causal past of its last event.
+    /// Everything that the node could know: the causal past of its latest event.
     CouldKnow,
 }
 
-/// Whose view is shown.
+/// The point of view from which a run is shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ViewAs {
-    /// The observer outside, who sees all.
+    /// An outside observer, who sees everything.
     #[default]
     Outside,
-    /// One node.
+    /// A single node, with the given extent of knowledge.
     Node(NodeId, Sight),
 }
 
-/// What runs along the diagram.
+/// The quantity plotted along the diagram's time axis.
 ///
-/// The observer's Lamport stamp of an event *is* the length of the longest chain of causes that ends in it, so
-/// [`Axis::Causal`] and [`Axis::Lamport`] put events at the same places; they differ in what they say there.
+/// An event's Lamport timestamp, as the observer computes it, equals the length of the longest causal chain
+/// that ends in it. [`Axis::Causal`] and [`Axis::Lamport`] therefore give the same positions and differ only
+/// in their labels.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Axis {
-    /// True time, which only the observer outside has.
+    /// Simulator time, which only an outside observer can read.
     #[default]
     TrueTime,
-    /// How many events the longest causal chain has that ends in an event: equal steps, no times.
+    /// The length of the longest causal chain that ends in each event. Steps are evenly spaced and no times
+    /// are shown.
     Causal,
-    /// Lamport stamps.
+    /// Lamport timestamps.
     Lamport,
-    /// What each node's own wall clock showed. Arrows may point backward, which is the lesson.
+    /// Each node's own wall clock. Arrows may point backwards, which demonstrates clock skew.
     Wall,
 }
 
 impl Axis {
-    /// All axes with their names in the page.
+    /// All axes with their display names.
     pub const ALL: [(Self, &'static str); 4] = [
         (Self::TrueTime, english!("axis.true-time")),
         (Self::Causal, english!("axis.causal")),
@@ -55,7 +58,7 @@ impl Axis {
         (Self::Wall, english!("axis.wall")),
     ];
 
-    /// The name in the page.
+    /// Returns the axis's display name.
     pub const fn name(self) -> &'static str {
         match self {
             Self::TrueTime => Self::ALL[0].1,
@@ -65,7 +68,7 @@ impl Axis {
         }
     }
 
-    /// Whether it is measured in nanoseconds; the others count events.
+    /// Returns whether the axis is measured in nanoseconds rather than in events.
     pub const fn is_time(self) -> bool {
         match self {
             Self::TrueTime | Self::Wall => true,
@@ -74,34 +77,34 @@ impl Axis {
     }
 }
 
-/// What is selected.
+/// The element that the user has selected.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Selection {
-    /// Nothing.
+    /// Nothing is selected.
     #[default]
     Nothing,
-    /// An event.
+    /// An event is selected.
     Event(EventId),
-    /// A message, with all its copies.
+    /// A message is selected, including its duplicates.
     Message(MessageId),
-    /// A node.
+    /// A node is selected.
     Node(NodeId),
 }
 
-/// A stretch of the axis, in its unit: nanoseconds, or events of a chain.
+/// A range of the time axis, in the axis's unit: nanoseconds or causal steps.
 #[derive(Clone, Copy, Debug, Default, PartialEq, PartialOrd)]
 pub struct Window {
-    /// Where it begins.
+    /// The start of the range.
     pub from: f64,
-    /// Where it ends; always beyond `from`.
+    /// The end of the range, which is always greater than `from`.
     pub to: f64,
 }
 
 impl Window {
-    /// From one value to another, which are put in order, kept apart and within what can be drawn: a link may
-    /// hold anything.
+    /// Creates a valid range from any two values, since they may come from a URL. The values are sorted,
+    /// clamped to what can be drawn, and separated if they are too close.
     pub fn new(from: f64, to: f64) -> Self {
-        // Thirty years of nanoseconds; beyond, a float could not tell one from the next.
+        // About thirty years in nanoseconds. Larger floats are too imprecise to be useful.
         const FAR: f64 = 1e18;
         let bounded = |value: f64| if value.is_nan() { 0.0 } else { value.clamp(-FAR, FAR) };
         let (from, to) = (bounded(from), bounded(to));
@@ -110,91 +113,99 @@ impl Window {
         Self { from: low, to: high.max(low + least) }
     }
 
-    /// How long it is.
+    /// Returns the length of the range.
     pub fn length(self) -> f64 {
         self.to - self.from
     }
 
-    /// Moved by this much.
+    /// Returns the range shifted by `by`.
     #[must_use]
     pub fn moved(self, by: f64) -> Self {
         Self::new(self.from + by, self.to + by)
     }
 
-    /// `factor` times as long, with `at` staying where it is; a factor below 1 shows less in more detail.
+    /// Returns the range scaled by `factor` around the fixed point `at`. A factor below 1 zooms in.
     #[must_use]
     pub fn zoomed(self, factor: f64, at: f64) -> Self {
         Self::new(at - (at - self.from) * factor, at + (self.to - at) * factor)
     }
 
-    /// A window of the same length in which `value` stands nine tenths along, for following a run.
+    /// Returns the range shifted so that `value` lies at 90% of its length. Used to follow a run during
+    /// playback.
     #[must_use]
     pub fn following(self, value: f64) -> Self {
         self.moved(value - (self.from + 0.9 * self.length()))
     }
 }
 
-/// How a run is looked at.
+/// The display settings for a space-time diagram.
 #[derive(Clone, Debug, PartialEq)]
 pub struct View {
-    /// The lanes that are shown, in order; all nodes in their own order if there are none.
+    /// The nodes whose lanes are shown, in order. Empty means all nodes in ID order.
     pub lanes: Vec<NodeId>,
-    /// What runs along the diagram. A node's view never has true time: it is replaced by the wall clocks.
+    /// The quantity on the time axis. From a node's point of view, true time is replaced by wall-clock time.
     pub axis: Axis,
-    /// The stretch that is shown; `None` for the whole run.
+    /// The visible range of the axis, or `None` for the whole run.
     pub window: Option<Window>,
-    /// How lanes and axis are arranged.
+    /// Layout options for the lanes and the time axis.
     pub look: Look,
-    /// A cut through the run, if there is one.
+    /// The cut to draw across the lanes, if any.
     pub cut: Option<Frontier>,
-    /// Whether the cut is one right before certain events, so that its line stands at them, and not behind the last inside.
+    /// Whether the cut line is drawn just before the first excluded events, rather than just after the last
+    /// included ones.
     pub is_cut_before: bool,
-    /// Whether what a fallacy loses has that one's own colour.
+    /// Whether each message loss is shown in the colour of the fallacy that caused it.
     pub colours_faults: bool,
-    /// Whether a proof is told in one short sentence and a series of decisions in one label, for a beginner.
+    /// Whether to shorten text for beginners: one short sentence for a proof, and one label for a series of
+    /// decisions.
     pub is_brief: bool,
-    /// Whether somebody is asked what the cut is, so that only its line is drawn.
+    /// Whether the learner is being asked about the cut. If so, only its line is drawn, without revealing
+    /// whether it is consistent.
     pub is_cut_asked: bool,
     /// The width of the picture in pixels.
     pub width: f64,
-    /// The height of what is seen of it, in pixels.
+    /// The height of the picture's visible part, in pixels.
     pub height: f64,
-    /// How much room the names of the lanes have at least, in pixels.
+    /// The minimum space reserved for lane names, in pixels.
     pub margin: f64,
-    /// How far apart lanes stand at most, in pixels.
+    /// The maximum spacing between lanes, in pixels.
     pub gap_most: f64,
-    /// How much room the page needs below the lanes for what it lays over the picture there, in pixels.
+    /// The space reserved below the lanes for page elements that overlay the picture, in pixels.
     pub below: f64,
-    /// Whether only what the lanes say to one another and decide is shown: see [`crate::is_of_conversation`].
+    /// Whether to show only the messages between the visible lanes and their decisions. See
+    /// [`crate::is_of_conversation`].
     pub only_conversation: bool,
-    /// The words of messages and events that are left out, without their numbers: see [`crate::is_left_out`].
+    /// The labels, without their numbers, of the messages and events to hide. See [`crate::is_left_out`].
     pub without: Vec<String>,
-    /// How far down the lanes the top of the picture is, in pixels, where the lanes need more than the height.
+    /// The scroll offset in pixels, for when the lanes do not fit in `height`.
     pub scroll: f64,
-    /// What is selected.
+    /// The current selection.
     pub selection: Selection,
-    /// A second event, compared with the selected one.
+    /// A second event to compare with the selected one, if any.
     pub second: Option<EventId>,
-    /// Events that are spoken of beside the picture: they stand alone, and their words come first.
+    /// The events that the accompanying text mentions. They are never merged with others, and their labels
+    /// take priority.
     pub named: Vec<EventId>,
-    /// The event that has the keyboard's focus.
+    /// The event that has keyboard focus, if any.
     pub focus: Option<EventId>,
-    /// Whose view it is.
+    /// The point of view from which the run is shown.
     pub view_as: ViewAs,
-    /// The present that is shown while a run plays, between two turns; the trace's own if there is none.
+    /// The playback time, which may lie between two turns, or `None` to use the trace's current time.
     pub now: Option<TrueTime>,
-    /// The ids of the overlays that are switched on: see [`crate::overlays::ALL`].
+    /// The IDs of the enabled overlays. See [`crate::overlays::ALL`].
     pub overlays: Vec<&'static str>,
-    /// The promise that the operations are held against.
+    /// The consistency level against which client operations are checked.
     pub level: Level,
-    /// Whether the stamps come before all other words, so that each event has its own: an answer sheet.
+    /// Whether timestamps take priority over all other labels so that every event gets one, as on an answer
+    /// sheet.
     pub stamps_first: bool,
-    /// Whether everything drawn gets its name in speech. Frames of an animation can do without.
+    /// Whether to generate accessible names for all elements. Animation frames can skip them.
     pub speaks: bool,
 }
 
 impl View {
-    /// The whole run from outside, along true time, with the usual overlays.
+    /// Creates a view of the whole run for an outside observer, with a true-time axis and the default
+    /// overlays.
     pub fn new(width: f64, height: f64) -> Self {
         Self {
             lanes: Vec::new(),
@@ -227,7 +238,8 @@ impl View {
         }
     }
 
-    /// The axis that is drawn: a node has no true time, so its view goes by wall clocks.
+    /// Returns the effective axis. A node cannot read true time, so its point of view uses wall clocks
+    /// instead.
     pub fn drawn_axis(&self) -> Axis {
         match (self.view_as, self.axis) {
             (ViewAs::Node(..), Axis::TrueTime) => Axis::Wall,
@@ -235,7 +247,7 @@ impl View {
         }
     }
 
-    /// The selected event.
+    /// Returns the selected event, or `None` if the selection is not an event.
     pub fn selected_event(&self) -> Option<EventId> {
         match self.selection {
             Selection::Event(event) => Some(event),
@@ -243,19 +255,19 @@ impl View {
         }
     }
 
-    /// The present that is shown of a trace whose own is `now`.
+    /// Returns the time to display as current: the playback time, but no earlier than the trace's time `now`.
     pub fn present(&self, now: TrueTime) -> TrueTime {
         self.now.map_or(now, |shown| shown.max(now))
     }
 
-    /// Whether an overlay is switched on.
+    /// Returns whether the overlay with the given ID is enabled.
     pub fn shows(&self, overlay: &str) -> bool {
         self.overlays.contains(&overlay)
     }
 }
 
 impl ViewAs {
-    /// The view that a combobox's value stands for; the observer outside for any other text.
+    /// Parses a drop-down value of the form `saw:ID` or `could:ID`. Any other text gives `Outside`.
     pub fn from_value(value: &str) -> Self {
         let node = |text: &str| text.parse().ok().map(NodeId);
         match value.split_once(':') {

@@ -1,6 +1,6 @@
-//! What things in a picture are called in speech, and what stands beside them in print.
+//! Text descriptions of diagram elements, for both screen readers and visible labels.
 //!
-//! One place for both, so that what is heard and what is read agree. Must not know where anything is drawn.
+//! Both are generated here so that they agree. Must not depend on where anything is drawn.
 
 use lightcone_analysis::Relation;
 use lightcone_engine::base::{Duration, EventId, MessageId, NodeId, TrueTime, WallReading};
@@ -10,12 +10,13 @@ use lightcone_words::{say, translate};
 use crate::source::Source;
 use crate::view::{Sight, View, ViewAs};
 
-/// The short name of an event: its node and which event of the node it is.
+/// Returns an event's short name: its node and its sequence number on that node, such as `A · 3`.
 pub fn event_name(trace: &Trace, event: EventId) -> String {
     format!("{} · {}", trace.shown_name(trace.node(event)), trace.own_count(event))
 }
 
-/// The messages of a send. Those of a multicast, which only figures and logs have, follow the first.
+/// Returns the messages sent by the event `send`. Only a multicast in a figure or an imported log has
+/// several, and their IDs are consecutive.
 pub(crate) fn sent_at(trace: &Trace, send: EventId) -> impl Iterator<Item = MessageId> {
     let first = trace.message(send).filter(|_| trace.kind(send) == EventKind::Send);
     std::iter::successors(first, move |message| {
@@ -24,7 +25,7 @@ pub(crate) fn sent_at(trace: &Trace, send: EventId) -> impl Iterator<Item = Mess
     })
 }
 
-/// What happened, without saying where: `sends “pull 31” to S23`.
+/// Describes an event without naming its node, such as `sends “pull 31” to S23`.
 pub fn what_happened(trace: &Trace, event: EventId) -> String {
     let label = trace.spoken_label(event);
     let quoted = if label.is_empty() { String::new() } else { format!(" “{label}”") };
@@ -60,7 +61,8 @@ pub fn what_happened(trace: &Trace, event: EventId) -> String {
     }
 }
 
-/// An event in full, for speech: lane, kind, message, stamp, time and its relation to the selected event.
+/// Describes an event for screen readers: its node, kind, message, timestamp, time and relation to the
+/// selected event.
 pub fn event(source: &Source<'_>, view: &View, event: EventId, relation: Option<Relation>) -> String {
     let trace = source.trace;
     let mut text = format!("{} {}", event_name(trace, event), what_happened(trace, event));
@@ -85,7 +87,7 @@ pub fn event(source: &Source<'_>, view: &View, event: EventId, relation: Option<
     text
 }
 
-/// Whose view is shown, as the page always says.
+/// Returns the standard caption for a diagram shown from the point of view of the node `name`.
 pub fn whose_view(name: &str, sight: Sight) -> String {
     match sight {
         Sight::Saw => say!("caption.saw", name),
@@ -93,7 +95,7 @@ pub fn whose_view(name: &str, sight: Sight) -> String {
     }
 }
 
-/// A message with its ends: `“pull 31” from G2 to S23`.
+/// Describes a message with its sender and receiver, such as `“pull 31” from G2 to S23`.
 pub fn message(trace: &Trace, message: MessageId) -> String {
     let end = trace.sent(message).or(trace.first_arrival(message));
     let label = end.map_or_else(String::new, |event| trace.spoken_label(event));
@@ -113,14 +115,15 @@ pub fn message(trace: &Trace, message: MessageId) -> String {
     if label.is_empty() { say!("arrow.unnamed", ends) } else { format!("“{label}” {ends}") }
 }
 
-/// Whether a message was sent by an attacker: a node that a fault has brought along.
+/// Returns whether `message` was sent by an attacker, that is, a node added by a fault.
 pub(crate) fn is_of_attacker(engine: &Engine, message: MessageId) -> bool {
     let trace = engine.trace();
     !trace.is_of_log()
         && trace.sent(message).is_some_and(|sent| trace.node(sent).index() >= engine.setup().nodes.len())
 }
 
-/// Whether an attacker's message is a replay: an unchanged copy that its timer sent. A forgery may equal an earlier message too.
+/// Returns whether an attacker's message is a replay: an exact copy of an earlier message, sent on a timer.
+/// The timer distinguishes it from a forgery that happens to be identical.
 #[doc(hidden)]
 pub fn is_replayed(trace: &Trace, message: MessageId) -> bool {
     let trigger = trace.sent(message).and_then(|sent| trace.previous(sent));
@@ -131,12 +134,12 @@ pub fn is_replayed(trace: &Trace, message: MessageId) -> bool {
             .any(|other| trace.payload(MessageId(other)) == trace.payload(message))
 }
 
-/// What a message says on its chip: what its program says it carries, or else its label.
+/// Returns the text to show on a message: its program's description of the payload, or else its label.
 pub fn carried(engine: &Engine, message: MessageId) -> String {
     let trace = engine.trace();
     let label =
         || trace.sent(message).or(trace.first_arrival(message)).map(|event| trace.spoken_label(event));
-    // A liar sends other words than its program chose.
+    // A lying node sends a different payload from the one that its program chose.
     let is_lie = || trace.fate(message).iter().any(|entry| entry.effect == "lie");
     let lie =
         trace.first_arrival(message).and_then(|event| trace.received_payload(event)).filter(|_| is_lie());
@@ -147,7 +150,7 @@ pub fn carried(engine: &Engine, message: MessageId) -> String {
         .unwrap_or_default()
 }
 
-/// Why a message was lost, for print: `lost: the network is not reliable`.
+/// Describes why a message was lost, such as `lost: the network is not reliable`.
 pub fn loss(faults: &[FaultSetting], entry: &FateEntry) -> String {
     match (entry.fault, entry.effect) {
         ("hand", _) => say!("loss.dropped").to_owned(),
@@ -159,7 +162,7 @@ pub fn loss(faults: &[FaultSetting], entry: &FateEntry) -> String {
         ("administrator", "partition") => say!("loss.firewall").to_owned(),
         ("administrator", _) => say!("loss.blocked").to_owned(),
         ("crash", _) => say!("loss.crash").to_owned(),
-        // In a figure that says no more.
+        // A figure that gives no reason for the loss.
         ("", _) => say!("arrow.lost").to_owned(),
         (fault, _) => match faults.iter().find(|setting| setting.entry.id == fault) {
             Some(setting) => say!("loss.by-fault", fault = denied(translate(setting.entry.assumption))),
@@ -168,7 +171,7 @@ pub fn loss(faults: &[FaultSetting], entry: &FateEntry) -> String {
     }
 }
 
-/// An assumption turned into its opposite: `the network is not reliable`, `the process is paused`.
+/// Negates an assumption, giving for example `the network is not reliable` or `the process is paused`.
 pub fn denied(assumption: &str) -> String {
     let turned = say!("loss.opposites")
         .split(", ")
@@ -180,29 +183,30 @@ pub fn denied(assumption: &str) -> String {
     letters.next().map_or_else(String::new, |first| first.to_lowercase().chain(letters).collect())
 }
 
-/// A true time with every digit that counts.
+/// Formats a simulator time with full precision.
 pub fn exact(at: TrueTime) -> String {
     spelled(at.0)
 }
 
-/// A wall clock's reading with every digit that counts.
+/// Formats a wall-clock reading with full precision.
 pub fn wall(reading: WallReading) -> String {
     let sign = if reading.0 < 0 { "−" } else { "" };
     format!("{sign}{}", spelled(reading.0.unsigned_abs()))
 }
 
-/// A difference between two clocks, with its sign: `−1.7 s`.
+/// Formats a signed clock offset to three significant digits, such as `−1.7 s`.
 pub fn rough_difference(nanos: i64) -> String {
     let sign = if nanos < 0 { "−" } else { "+" };
     format!("{sign}{}", rough(Duration(nanos.unsigned_abs())))
 }
 
-/// A length of time with the first three digits alone, which is what fits beside a mark: `26.4 ms`.
+/// Formats a duration truncated to three significant digits, such as `26.4 ms`, so that it fits in a label.
 pub fn rough(length: Duration) -> String {
     Duration(cut_short(length, 1_000)).to_string()
 }
 
-/// The same with as many digits more as it takes to tell it from each of the others: `2.302 s`.
+/// Formats a duration with three significant digits, or as many more as are needed to distinguish it from
+/// `others`, such as `2.302 s`.
 pub(crate) fn rough_among(length: Duration, others: &[Duration]) -> String {
     let is_told = |most: &u64| {
         others.iter().all(|other| *other == length || cut_short(*other, *most) != cut_short(length, *most))
@@ -214,7 +218,7 @@ pub(crate) fn rough_among(length: Duration, others: &[Duration]) -> String {
     }
 }
 
-/// A length with nothing behind its first digits, whose number is below `most`.
+/// Truncates a duration to the leading digits that form a number below the given limit. Returns nanoseconds.
 fn cut_short(length: Duration, most: u64) -> u64 {
     let mut unit = 1;
     while length.0 / unit >= most {
@@ -223,7 +227,8 @@ fn cut_short(length: Duration, most: u64) -> u64 {
     length.0 / unit * unit
 }
 
-/// `Duration` rounds to three digits; here the rest follows in groups: `1.002 000 5 s`.
+/// Formats nanoseconds exactly, with decimals in groups of three, such as `1.002 000 5 s`. `Duration` itself
+/// shows only three decimals.
 fn spelled(nanos: u64) -> String {
     let (unit, digits, name) = match nanos {
         0..1_000 => return format!("{nanos} ns"),

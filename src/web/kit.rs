@@ -1,4 +1,5 @@
-//! The lowest floor: elements, the DOM, storage, texts and the clients of the workers. It knows no screen.
+//! The lowest layer of the front end: DOM elements, storage, UI strings and worker clients. It depends on no
+//! screen.
 
 pub mod code_field;
 pub mod context_menu;

@@ -1,65 +1,65 @@
-//! Where the events, arrows and walls of a timetable are, and what is under a pointer.
+//! Positions the events, arrows and walls of the debris scene's diagram, and hit-tests them.
 
 use super::{Arrow, Moment, Stretch, Timetable};
 use crate::lanes::Lanes;
 use crate::shape::{Point, Rect};
 
-/// Below this width or height everything is drawn smaller, in pixels.
+/// Width and height in pixels below which the compact layout is used. Either one is enough.
 const COMPACT: (f64, f64) = (520.0, 320.0);
-/// How far a waiting message is from the lane, as a share of the way.
+/// Offset of a waiting message from its sender's lane, as a fraction of the lane spacing.
 const BESIDE: f64 = 0.22;
-/// A shorter wait is not drawn, in seconds.
+/// Minimum waiting time that is drawn, in seconds.
 const SHORT: f64 = 0.15;
-/// The thickness of a wall, in pixels.
+/// Thickness of a partition or firewall, in pixels.
 pub(super) const WALL: f64 = 14.0;
-/// How far from its middle an event or a handle can be hit, in pixels.
+/// Hit radius of an event or a drag handle, in pixels.
 const REACH: f64 = 14.0;
 
-/// A part of the wall that can be dragged.
+/// A draggable part of the movable wall.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Grip {
-    /// Its start.
+    /// The handle that sets the wall's start time.
     Start,
-    /// Its end.
+    /// The handle that sets the wall's end time.
     End,
-    /// All of it.
+    /// The body of the wall, which moves both ends.
     Whole,
 }
 
-/// What is at a point of the picture.
+/// The result of hit-testing a point in the diagram.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Spot {
-    /// Lane 0.5 is halfway between the first two.
+    /// The fractional lane index. For example, 0.5 is halfway between the first two lanes.
     pub lane: f64,
-    /// The instant, which may be outside the axis.
+    /// The time at the point, in seconds. It may be outside the axis range.
     pub at: f64,
-    /// The nearest event within a finger's reach.
+    /// The index of the nearest event within touch distance, if any.
     pub event: Option<usize>,
-    /// Whether the point is on that event's dot.
+    /// Whether the point is within the width of the marker of `event`.
     pub is_on_dot: bool,
-    /// The event whose stamp is there.
+    /// The index of the event whose timestamp is at the point, if any.
     pub stamp: Option<usize>,
-    /// The part of the movable wall.
+    /// The part of the movable wall at the point, if any.
     pub grip: Option<Grip>,
 }
 
-/// A timetable in its room.
+/// The debris scene's diagram, laid out for a given size.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Layout {
     pub(super) timetable: Timetable,
     pub(super) size: (f64, f64),
     pub(super) lanes: Lanes,
     pub(super) is_compact: bool,
-    /// The pixels of the axis's start and end.
+    /// The x coordinates of the start and end of the time axis.
     pub(super) ends: (f64, f64),
-    /// Each event's x.
+    /// The x coordinate of each event.
     columns: Vec<f64>,
-    /// The box of each event's stamp.
+    /// The bounding box of each event's timestamp, if it has one.
     pub(super) stamps: Vec<Option<Rect>>,
 }
 
 impl Timetable {
-    /// Lays it out in a room of this width and height.
+    /// Lays out the diagram for the given width and height in pixels.
     pub fn lay_out(self, (width, height): (f64, f64)) -> Layout {
         let size = (width.max(280.0), height.max(220.0));
         let is_compact = size.0 < COMPACT.0 || size.1 < COMPACT.1;
@@ -84,7 +84,7 @@ impl Timetable {
 }
 
 impl Layout {
-    /// The x of an instant.
+    /// Converts a time in seconds to an x coordinate.
     pub(super) fn x(&self, at: f64) -> f64 {
         self.ends.0 + (self.ends.1 - self.ends.0) * at / self.timetable.end
     }
@@ -98,12 +98,13 @@ impl Layout {
         }
     }
 
-    /// Moves crowded events apart, away from the impact. What is to the right of the last dot of a crowd is then truly later.
+    /// Returns each event's x coordinate, with crowded events pushed apart in the direction away from the
+    /// impact. Any point to the right of a crowd's last marker is then really later.
     fn spread(&self) -> Vec<f64> {
         let Timetable { events, arrows, impact, .. } = &self.timetable;
         let mut columns = Vec::from_iter(events.iter().map(|dot| self.x(dot.at)));
         let step = if self.is_compact { 10.0 } else { 16.0 };
-        // The least distance from one event to a later one, if there is any.
+        // The minimum distance between two events, or `None` if they are unconstrained.
         let apart = |early: usize, late: usize| {
             let joins = |arrow: &Arrow| {
                 arrow.sent.1 == Some(early) && arrow.received.is_some_and(|it| it.1 == Some(late))
@@ -126,12 +127,12 @@ impl Layout {
         columns
     }
 
-    /// The middle of an event's dot.
+    /// Returns the centre of an event's marker.
     pub fn dot(&self, event: usize) -> Point {
         self.lanes.on(self.timetable.events[event].lane, self.columns[event])
     }
 
-    /// The point of a lane at an instant.
+    /// Returns the point on `lane` at the time `at`, in seconds.
     pub fn point(&self, lane: usize, at: f64) -> Point {
         self.lanes.on(lane, self.x(at))
     }
@@ -140,14 +141,15 @@ impl Layout {
         event.map_or_else(|| self.x(at), |event| self.columns[event])
     }
 
-    /// Where an arrow leaves its sender's side.
+    /// Returns the x coordinate at which an arrow departs, after any wait at its sender.
     fn departure(&self, arrow: &Arrow) -> f64 {
         let x =
             if arrow.leaves - arrow.sent.0 > SHORT { self.x(arrow.leaves) } else { self.column(arrow.sent) };
         x.min(arrow.received.map_or(x, |it| self.column(it)))
     }
 
-    /// A wall's box. It reaches to the arrows that it stops, and keeps clear of those that leave before and after it.
+    /// Returns the box of a partition or firewall. It is adjusted to cover the arrows that it blocks, and to
+    /// avoid those that depart before or after it.
     pub fn wall(&self, wall: &Stretch) -> Rect {
         let (mut left, mut right) = (self.x(wall.times.0), self.x(wall.times.1));
         for arrow in self.timetable.arrows.iter().filter(|it| it.lanes.0.min(it.lanes.1) == wall.lane) {
@@ -161,13 +163,14 @@ impl Layout {
         Rect::new(left, self.lanes.across(wall.lane) + (self.lanes.gap - WALL) / 2.0, right - left, WALL)
     }
 
-    /// The middles of the movable wall's two handles.
+    /// Returns the centres of the movable wall's two drag handles, if there is such a wall.
     pub fn handles(&self) -> Option<[Point; 2]> {
         let rect = self.wall(self.timetable.walls.iter().find(|wall| wall.is_movable)?);
         Some([rect.x, rect.right()].map(|x| Point::new(x, rect.middle().y)))
     }
 
-    /// An arrow's tail, the end of its first wait, its middle, the start and end of its second wait, and its end.
+    /// Returns the six points of an arrow's path: its tail, the end of its wait at the sender, its middle,
+    /// the start and end of its wait at the receiver, and its tip.
     pub fn course(&self, arrow: &Arrow) -> [Point; 6] {
         let [from, to] = [arrow.lanes.0, arrow.lanes.1].map(|lane| self.lanes.across(lane));
         let at = |x: f64, share: f64| Point::new(x, from + share * (to - from));
@@ -183,14 +186,15 @@ impl Layout {
                 let mut bands = self.timetable.bands.iter();
                 let (comes, waits) =
                     match bands.any(|it| it.lane == arrow.lanes.1 && it.times.0 == arrow.comes) {
-                        // The message that keeps its receiver busy runs inside that band.
+                        // A message that keeps its receiver busy is drawn inside the receiver's busy band.
                         true if is_waiting => (at(door, 0.92), at(door, 0.92)),
                         false if is_waiting => (at(door, 0.51 + half), at(end.x, 0.51 + half)),
                         _ => (end, end),
                     };
                 let mut middle =
                     leaves.toward(comes, (at(0.0, 0.5 + half).y - leaves.y) / (comes.y - leaves.y));
-                // A wall stops only what sets out while it stands, so a message under way is drawn past it before it rises.
+                // A wall only blocks messages that depart while it exists, so draw an earlier message passing
+                // before the wall starts.
                 for wall in walls().filter(|wall| wall.times.0 > arrow.leaves) {
                     middle.x = middle.x.min(self.wall(wall).x - 3.0).max(leaves.x);
                 }
@@ -213,7 +217,7 @@ impl Layout {
         course
     }
 
-    /// What is at a point.
+    /// Returns the lane, time and elements at `point`.
     pub fn spot(&self, point: Point) -> Spot {
         let away = |event: &usize| self.dot(*event).distance(point);
         let event = (0..self.timetable.shown)

@@ -1,8 +1,9 @@
-//! A picture as figures with keys, and the frames of the animation from one such picture to another.
+//! Pictures made of keyed figures, and animated transitions between two such pictures.
 
 use crate::shape::{Drawing, Figure, Point, Shape};
 
-/// Figures from the lowest to the uppermost. Those of two pictures that have one key are the same thing.
+/// A picture as a list of keyed figures, from back to front. Figures with the same key in two pictures
+/// represent the same element.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Parts {
     pub(super) empty: Drawing,
@@ -14,7 +15,7 @@ impl Parts {
         self.figures.push((format!("{}/{}/{key}", figure.class, figure.kind), figure));
     }
 
-    /// The drawing, with a layer for each figure.
+    /// Converts the picture to a drawing with one layer per figure.
     pub fn drawing(&self) -> Drawing {
         Drawing {
             layers: self.figures.iter().map(|(_, it)| vec![it.clone()]).collect(),
@@ -26,7 +27,8 @@ impl Parts {
         self.figures.iter().find(|(own, _)| own == key).map(|(_, figure)| figure)
     }
 
-    /// The picture at a share of the way from an older one. What both have moves; the rest fades out early, or in late.
+    /// Returns a frame of the transition from `old` (`share` is 0) to this picture (`share` is 1). Shared
+    /// figures move, removed ones fade out in the first half, and new ones fade in during the second.
     #[must_use]
     pub fn since(&self, old: &Self, share: f64) -> Self {
         let eased = share * share * (3.0 - 2.0 * share);
@@ -49,7 +51,7 @@ fn faded(figure: &Figure, opacity: f64) -> Figure {
     figure
 }
 
-/// The nearer of the two figures, with its points moved towards the other's.
+/// Interpolates a figure's points between `old` and `new`. Its other properties switch at the halfway point.
 fn moved(old: &Figure, new: &Figure, share: f64) -> Figure {
     let (near, far, share) = if share < 0.5 { (old, new, share) } else { (new, old, 1.0 - share) };
     let (mut near, mut far) = (near.clone(), far.clone());

@@ -1,4 +1,4 @@
-//! The signs of the faults, mostly the shop's, and the debris.
+//! Symbols for the debris and for the faults. Most are shared with the shop scene.
 
 use lightcone_engine::sim::Icon;
 
@@ -7,33 +7,33 @@ use crate::shape::{Point, Shape, Style};
 use crate::stage::icons::{self, arc, disc, rect, rounded};
 use crate::theme::{Colour, Tone};
 
-/// A small picture before a label.
+/// A small symbol shown before a label's text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sign {
-    /// A broken pipe that drips.
+    /// A broken, dripping pipe, for message loss.
     Leak,
-    /// A snail.
+    /// A snail, for latency.
     Snail,
     /// A photo.
     Photo,
-    /// An hourglass.
+    /// An hourglass, for a queue.
     Queue,
-    /// The attacker.
+    /// The attacker's icon.
     Attacker,
-    /// A pin on a map.
+    /// A map pin, for a node's address.
     Address,
-    /// A firewall's flame.
+    /// A flame, for a firewall.
     Flame,
-    /// Coins.
+    /// A pile of coins, for transport cost.
     Bill,
     /// An old radio.
     Radio,
-    /// A rock.
+    /// A rock, for space debris.
     Debris,
 }
 
 impl Sign {
-    /// Its shapes, in a square of this side.
+    /// Returns the symbol's shapes, scaled to a square of length `side` centred on `at`.
     pub(super) fn shapes(self, at: Point, side: f64) -> Vec<(Shape, Style)> {
         let parts = match self {
             Self::Snail => return snail(at, side).shapes,

@@ -1,4 +1,5 @@
-//! The stamps of a timetable's events. They are narrower than the stage's, so that twelve vectors fit on a phone.
+//! Event timestamps in the debris scene's diagram. They are narrower than on the main stage, so that twelve
+//! vector timestamps fit on a phone.
 
 use super::{Layout, Parts, labels};
 use crate::lettered::lane_tone;
@@ -16,12 +17,13 @@ impl Layout {
         self.stamp_font().width(cell) + if self.is_compact { 3.5 } else { 6.0 }
     }
 
-    /// A box for each stamp, if possible just above or below its event and clear of the arrows.
+    /// Returns a box for each event's timestamp, preferably just above or below the event and clear of the
+    /// arrows.
     pub(super) fn place_stamps(&self) -> Vec<Option<Rect>> {
         let (mut field, events) = (labels::obstacles(self), &self.timetable.events);
         let (height, y) = if self.is_compact { (15.0, 18.0) } else { (20.0, 24.0) };
         let (mut boxes, impact) = (vec![None::<Rect>; events.len()], self.timetable.impact);
-        // The impact's has only one side.
+        // Place the impact's timestamp first, because only one side of that event is free.
         for event in std::iter::once(impact).chain((0..events.len()).filter(|it| *it != impact)) {
             let (Some((text, _)), at) = (&events[event].stamp, self.dot(event)) else { continue };
             let size = (4.0 + cells(text).iter().map(|cell| self.cell_width(cell)).sum::<f64>(), height);
@@ -40,7 +42,8 @@ impl Layout {
         boxes
     }
 
-    /// Each entry of a vector has the colour of its lane's name.
+    /// Draws the timestamps of the events so far. Each component of a vector has the same colour as its
+    /// lane's name.
     pub(super) fn draw_stamps(&self, parts: &mut Parts) {
         for (event, dot) in self.timetable.events.iter().enumerate().take(self.timetable.shown) {
             let (Some((text, tone)), Some(rect)) = (&dot.stamp, self.stamps[event]) else { continue };

@@ -1,7 +1,9 @@
-//! The field for Rust code: a `textarea` inside the element `code-editor`, which `www/editor` turns into CodeMirror.
+//! The Rust code editor: a `textarea` inside a `code-editor` custom element, which `www/editor` upgrades to
+//! CodeMirror.
 //!
-//! That script is loaded at first use. Until it is there, or without it, the `textarea` itself is edited.
-//! `www/editor/element.js` lists the attributes and events between the two.
+//! That script is loaded on first use. Until it arrives, or if it fails to load, the user edits the
+//! `textarea` directly. `www/editor/element.js` lists the attributes and events through which the two sides
+//! communicate.
 
 use std::cell::Cell;
 
@@ -15,42 +17,42 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, texts};
 
-/// The editor's script, beside the page.
+/// URL of the editor's script, relative to the page.
 const SCRIPT: &str = "editor.js";
 
-/// How many lines of the plain field stay in sight above the one that it scrolls to.
+/// Number of context lines kept visible above the target line when the plain `textarea` scrolls.
 const LINES_ABOVE: u32 = 2;
 
 thread_local! {
-    /// Whether the script has come, or is on its way.
+    /// Whether the editor's script has loaded or is loading.
     static IS_REQUESTED: Cell<bool> = const { Cell::new(false) };
 }
 
-/// The editor of a text.
+/// The configuration of a code editor.
 pub struct CodeField {
-    /// The text on screen.
+    /// The editor's current text.
     pub text: RwSignal<String>,
-    /// The places that are wrong. In column 0, only the line is marked.
+    /// A callback that returns the errors to mark. Column 0 marks only the line.
     pub mistakes: Box<dyn Fn() -> Vec<Mistake>>,
-    /// The first and last lines of what is highlighted.
+    /// A callback that returns the ranges to highlight, each as its first and last line.
     pub marked: Box<dyn Fn() -> Vec<(u32, u32)>>,
-    /// Whether keys change nothing.
+    /// Whether editing is disabled.
     pub is_read_only: bool,
-    /// Called with the text after each key.
+    /// Called with the new text after each edit.
     pub typed: Box<dyn Fn(String)>,
-    /// Judges at once.
+    /// Called when the user asks to run or check the code immediately.
     pub now: Box<dyn Fn()>,
 }
 
 impl CodeField {
-    /// The same for a source that is no Rust, with its accessible name.
+    /// Builds an editor for text that is not Rust, with the accessible name `name`.
     pub fn plain(self, name: &str) -> El {
         let editor = self.view().attr("data-plain", "");
         let _ = editor.raw().first_element_child().map(|field| field.set_attribute("aria-label", name));
         editor
     }
 
-    /// The element `code-editor`.
+    /// Builds the `code-editor` element.
     pub fn view(self) -> El {
         let Self { text, mistakes, marked, is_read_only, typed, now } = self;
         let field = el("textarea").attrs(&[
@@ -69,7 +71,7 @@ impl CodeField {
             .attr("data-words", &words())
             .on("run", move |_: Event| now())
             .child(field);
-        // Set even if they are the same as before: the editor has moved its marks along with the edits since.
+        // Set the attributes even if they are unchanged, because edits may have moved the editor's marks.
         let (of_mistakes, of_marked) = (editor.clone(), editor.clone());
         follow(move || {
             let json = serde_json::to_string(&mistakes()).unwrap_or_default();
@@ -88,32 +90,33 @@ pub fn preload() {
     let _ = requested("code-excerpt");
 }
 
-/// Some lines of Rust, in colours once the script is there.
+/// Builds a read-only excerpt of Rust code. It gets syntax highlighting once the editor's script has loaded.
 pub fn excerpt(lines: &str) -> El {
     el("pre").class("excerpt").child(requested("code-excerpt").text(lines))
 }
 
-/// Tints the lines that ran, and dims the others. Without any, nothing is dimmed.
+/// Highlights the lines that were executed and dims the others. If none was executed, nothing is dimmed.
 pub fn mark_run(editor: &El, CodeMarks { ran, skipped, .. }: &CodeMarks) {
     let _ = editor.raw().set_attribute("data-ran", &format!(r#"{{"lines":{ran:?},"skipped":{skipped:?}}}"#));
 }
 
-/// Scrolls an editor to a line, and leaves the window where it is.
+/// Scrolls an editor to `line` without scrolling the window.
 pub fn scroll(editor: &El, line: u32) {
     scroll_to_lines(editor, vec![line]);
 }
 
-/// The same for ascending lines, of which as many as possible come into sight.
+/// Scrolls an editor to show as many of `lines` as possible. The lines must be in ascending order.
 pub fn scroll_to_lines(editor: &El, lines: Vec<u32>) {
     let (editor, Some(&first)) = (editor.raw().clone(), lines.first()) else { return };
-    // The text is there a moment later.
+    // Wait until the editor has received its text.
     dom::when_settled(move || {
         let _ = editor.set_attribute("data-scroll", &format!("{lines:?}"));
         scroll_plain(&editor, first);
     });
 }
 
-/// The same without the script. With it the `textarea` has no layout, and nothing happens.
+/// Scrolls the fallback `textarea` to `line`. It has no effect once CodeMirror has loaded, because the
+/// `textarea` is then hidden.
 fn scroll_plain(editor: &Element, line: u32) -> Option<()> {
     let field: HtmlTextAreaElement = editor.first_element_child()?.dyn_into().ok()?;
     let above = f64::from(line.saturating_sub(1 + LINES_ABOVE)) / field.value().lines().count().max(1) as f64;
@@ -121,7 +124,7 @@ fn scroll_plain(editor: &Element, line: u32) -> Option<()> {
     Some(())
 }
 
-/// What the field shows already is left alone, or the caret would jump.
+/// Sets the field's text only if it differs, because setting it moves the caret.
 fn set_text(field: &El, text: &str) {
     if let Some(field) = field.cast::<HtmlTextAreaElement>().filter(|field| field.value() != text) {
         field.set_value(text);
@@ -129,7 +132,8 @@ fn set_text(field: &El, text: &str) {
     }
 }
 
-/// One of the script's elements. The script is asked for unless it is there, and again after a failure.
+/// Creates one of the editor's custom elements, and starts loading its script if necessary. After a failed
+/// load, the next call tries again.
 fn requested(tag: &str) -> El {
     let element = el(tag);
     if element.raw().matches(":defined") != Ok(true) && !IS_REQUESTED.replace(true) {
@@ -140,7 +144,7 @@ fn requested(tag: &str) -> El {
     element
 }
 
-/// The editor's texts as lines of `name: text`, by the names of `www/editor/setup.js`.
+/// Returns the editor's UI strings as `name: text` lines, using the names in `www/editor/setup.js`.
 fn words() -> String {
     let words = [
         ("keys", say!("write.keys")),

@@ -1,11 +1,12 @@
-//! Opens an element's context menu by right click or by a long press. Safari on iOS sends no `contextmenu` event.
+//! Opens an element's context menu on a right click or a long press. Long presses are detected here because
+//! Safari on iOS sends no `contextmenu` event.
 
 use web_sys::{Event, MouseEvent, PointerEvent};
 
 use crate::kit::el::El;
 use crate::kit::prelude::*;
 
-/// The shortest long press, in milliseconds.
+/// Minimum duration of a long press, in milliseconds.
 const MIN_MILLIS: f64 = 500.0;
 
 /// How far a finger may move during a long press, in pixels.
@@ -14,7 +15,7 @@ const MAX_DRIFT: i32 = 10;
 #[derive(Clone, Copy)]
 enum Press {
     Idle,
-    /// One finger rests here since this time stamp.
+    /// One finger has been held at (`x`, `y`) since the event timestamp `since`.
     Held {
         x: i32,
         y: i32,
@@ -24,8 +25,10 @@ enum Press {
     Opened,
 }
 
-/// Calls `open`, which prevents the event's default if it opens a menu. Listeners for `pointerup` that are added later
-/// can tell a long press from a tap by that.
+/// Calls `open` on a right click or long press on `element`.
+///
+/// `open` must call `prevent_default` if it opens a menu. `pointerup` listeners added later can use that to
+/// distinguish a long press from a tap.
 pub fn attach(element: El, open: impl Fn(&MouseEvent) + Copy + 'static) -> El {
     let press = StoredValue::new(Press::Idle);
     element
@@ -52,7 +55,7 @@ pub fn attach(element: El, open: impl Fn(&MouseEvent) + Copy + 'static) -> El {
             press.set_value(if event.default_prevented() { Press::Opened } else { Press::Idle });
         })
         .on("touchend", move |event: Event| {
-            // The click that follows would close the menu and lose the message.
+            // The click that follows would close the menu and drop the message under the finger.
             if matches!(press.try_get_value(), Some(Press::Opened)) && event.cancelable() {
                 event.prevent_default();
             }

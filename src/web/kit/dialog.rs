@@ -1,4 +1,5 @@
-//! A `dialog` of the browser, which keeps the focus inside, closes by Escape and gives the focus back.
+//! Modal dialogs built on the HTML `dialog` element, which traps focus, closes on Escape and restores focus
+//! afterwards.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlDialogElement};
@@ -10,8 +11,8 @@ use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
-/// A dialog whose content (head, body and foot) is there only while it is open. `close` is called when it was
-/// closed by the person and not by `is_open`.
+/// Builds a modal dialog whose content exists only while it is open. `close` is called when the user closes
+/// it, but not when `is_open` becomes false.
 pub fn sheet(
     id: &str,
     is_open: impl Fn() -> bool + 'static,
@@ -39,7 +40,7 @@ fn sheet_boxed(id: &str, is_open: Memo<bool>, close: Box<dyn Fn()>, content: Box
         .on("close", closed)
         .shows(move || if is_open.get() { untrack(&content) } else { Vec::new() });
     if let Some(raw) = dialog.cast::<HtmlDialogElement>() {
-        // After the content has been put in, so that the browser finds what wants the focus.
+        // Open the dialog after its content is inserted, so that the element to focus exists.
         follow(move || match is_open.get() {
             true if !raw.open() => show(&raw),
             false if raw.open() => raw.close(),
@@ -49,7 +50,7 @@ fn sheet_boxed(id: &str, is_open: Memo<bool>, close: Box<dyn Fn()>, content: Box
     dialog
 }
 
-/// Shows a dialog, which may still be on its way into the document.
+/// Opens `dialog`, deferring the call if it is not yet attached to the document.
 fn show(dialog: &HtmlDialogElement) {
     if dialog.is_connected() {
         return dom::show_modal(dialog);
@@ -58,12 +59,12 @@ fn show(dialog: &HtmlDialogElement) {
     dom::when_settled(move || dom::show_modal(&dialog));
 }
 
-/// The head of a dialog: its title, and a cross that closes it.
+/// Builds a dialog's header, with a title and a close button.
 pub fn head(id: &str, title: &str) -> El {
     head_with(id, el("h2").text(title))
 }
 
-/// The same around a heading whose text may change.
+/// Builds a dialog's header from an existing heading element, whose text may change.
 pub fn head_with(id: &str, title: El) -> El {
     let title = title.attr("id", &format!("{id}-title"));
     let cross = icon_button("icon quiet", say!("dialogs.close"), say!("dialogs.close-key"), CLOSE, || {})
@@ -71,17 +72,17 @@ pub fn head_with(id: &str, title: El) -> El {
     el("div").class("sheet-head").child(title).child(cross)
 }
 
-/// A button that closes the dialog that it is in.
+/// Builds a button that closes the dialog containing it.
 pub fn close_button(class: &str, name: &str) -> El {
     button(class, || {}).on("click", close_around).text(name)
 }
 
-/// Has the focus when its dialog opens.
+/// Marks `button` to receive focus when its dialog opens.
 pub fn focused(button: El) -> El {
     button.attr(dom::FIRST_FOCUS, "")
 }
 
-/// Closes the dialog around what was pressed, which then tells the page.
+/// Closes the dialog that contains the event's target. The dialog's `close` event then notifies the page.
 #[expect(clippy::needless_pass_by_value, reason = "listeners are given the event itself")]
 fn close_around(event: Event) {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());

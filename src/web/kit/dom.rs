@@ -1,7 +1,7 @@
-//! Small words for what the browser does, so that the rest reads without its ceremony.
+//! Convenience wrappers around browser APIs.
 //!
-//! Nothing here fails loudly: what a browser lacks or refuses is left undone, or said by what is returned. Must
-//! not know the page's parts.
+//! None of these functions panics or throws. If a browser lacks a feature or rejects a call, the function
+//! does nothing or reports it in its return value. Must not depend on the page's components.
 
 mod focus;
 
@@ -21,25 +21,26 @@ use crate::kit::el::El;
 use crate::kit::panic;
 use crate::kit::prelude::*;
 
-/// Reduced motion: skip animations.
+/// The media query for users who prefer reduced motion.
 pub(crate) const CALM: &str = "(prefers-reduced-motion: reduce)";
 
-/// The longest time between two frames that counts, in milliseconds: after a rest the run goes on from where it
-/// was and does not catch up.
+/// Maximum time step between two animation frames, in milliseconds. After a longer gap, playback resumes
+/// where it was instead of catching up.
 pub(crate) const FRAME_GAP: f64 = 100.0;
 
-/// The element of this id.
+/// Returns the HTML element with the given ID, if any.
 pub fn by_id(id: &str) -> Option<HtmlElement> {
     document().get_element_by_id(id)?.dyn_into().ok()
 }
 
-/// Calls `then` with each event of a kind, for as long as the page is there. Once the module has stopped,
-/// nothing is called any more.
+/// Adds an event listener that lasts for the lifetime of the page. It is no longer called after the module
+/// has panicked.
 pub fn listen<E: FromWasmAbi + 'static>(target: &EventTarget, event: &str, then: impl Fn(E) + 'static) {
     listen_in_phase(target, event, false, then);
 }
 
-/// The same, before the listeners of what lies inside `target`.
+/// Adds a permanent event listener for the capture phase, so that it runs before the listeners of the
+/// target's descendants.
 pub fn listen_first<E: FromWasmAbi + 'static>(target: &EventTarget, event: &str, then: impl Fn(E) + 'static) {
     listen_in_phase(target, event, true, then);
 }
@@ -58,11 +59,12 @@ fn listen_in_phase<E: FromWasmAbi + 'static>(
     let closure = Closure::<dyn Fn(E)>::new(guarded);
     let _ =
         target.add_event_listener_with_callback_and_bool(event, closure.as_ref().unchecked_ref(), captures);
-    // The page owns no shorter time than the document's.
+    // Leak the closure, because the listener lives as long as the document.
     closure.forget();
 }
 
-/// Whether the browser lacks popovers, `light-dark()` or `@property`, the newest features that the page needs.
+/// Returns whether the browser lacks popovers, `light-dark()` or `@property`, the newest features that the
+/// page needs.
 pub fn is_old_browser() -> bool {
     let Ok(probe) = document().create_element("div") else { return false };
     let style = probe.unchecked_ref::<HtmlElement>().style();
@@ -71,13 +73,15 @@ pub fn is_old_browser() -> bool {
     style.length() == 0 || lacks(&probe, "showPopover") || lacks(&window(), "CSSPropertyRule")
 }
 
-/// Whether a key press belongs to an input method. Safari has cleared `isComposing` by the key that ends the word.
+/// Returns whether a key press is part of input method (IME) composition. It also checks the key code,
+/// because Safari clears `isComposing` before the final key.
 pub fn is_composing(event: &web_sys::KeyboardEvent) -> bool {
     const INPUT_METHOD: u32 = 229;
     event.is_composing() || event.key_code() == INPUT_METHOD
 }
 
-/// The key of a shortcut. A letter of another alphabet stands for the Latin letter in its place on a US keyboard.
+/// Returns the key name to match against shortcuts. A non-ASCII letter maps to the Latin letter at the same
+/// position on a US keyboard.
 pub fn shortcut_key(event: &web_sys::KeyboardEvent) -> String {
     let key = event.key();
     match event.code().strip_prefix("Key") {
@@ -86,12 +90,12 @@ pub fn shortcut_key(event: &web_sys::KeyboardEvent) -> String {
     }
 }
 
-/// Whether a media query holds now.
+/// Returns whether a media query currently matches.
 pub fn matches(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|query| query.matches())
 }
 
-/// Calls `then` now and whenever a media query starts or stops to hold.
+/// Calls `then` with a media query's result, both immediately and whenever it changes.
 pub fn follow_media(query: &str, then: impl Fn(bool) + 'static) {
     let Ok(Some(query)) = window().match_media(query) else { return };
     then(query.matches());
@@ -99,8 +103,7 @@ pub fn follow_media(query: &str, then: impl Fn(bool) + 'static) {
     listen::<web_sys::Event>(&query, "change", move |_| then(list.matches()));
 }
 
-/// Calls `then` when the page has followed what was just changed: a change may take a few rounds to get to what is
-/// shown.
+/// Calls `then` once pending reactive updates have reached the DOM, which can take a few executor ticks.
 pub fn when_settled(then: impl FnOnce() + 'static) {
     wasm_bindgen_futures::spawn_local(async move {
         for _ in 0..4 {
@@ -112,31 +115,32 @@ pub fn when_settled(then: impl FnOnce() + 'static) {
     });
 }
 
-/// Milliseconds since the page was opened, for measuring how long something takes.
+/// Returns the milliseconds since the page loaded, for measuring durations.
 pub fn now_millis() -> f64 {
     window().performance().map_or(0.0, |clock| clock.now())
 }
 
-/// Sets a custom property such as `--v`. The content policy forbids `style` attributes, and not this.
+/// Sets a CSS custom property such as `--v`. Unlike a `style` attribute, this is allowed by the content
+/// security policy.
 pub fn set_style(element: &Element, property: &str, value: &str) {
     if let Some(element) = element.dyn_ref::<HtmlElement>() {
         let _ = element.style().set_property(property, value);
     }
 }
 
-/// The computed value of a CSS property.
+/// Returns the computed value of a CSS property.
 pub fn style(element: &Element, property: &str) -> String {
     let style = window().get_computed_style(element).ok().flatten();
     style.and_then(|style| style.get_property_value(property).ok()).unwrap_or_default()
 }
 
-/// The same in pixels, or 0 if it is no length.
+/// Returns the computed value of a CSS property in pixels, or 0 if it is not a length.
 pub fn pixels(element: &Element, property: &str) -> f64 {
     let length = js_sys::parse_float(&style(element, property));
     if length.is_finite() { length } else { 0.0 }
 }
 
-/// Places a menu or popover that is shown already, so that it stays 8 pixels inside the window.
+/// Positions an already visible menu or popover at (`x`, `y`), keeping it 8 pixels inside the window.
 pub fn place(element: &HtmlElement, x: f64, y: f64) {
     let size = element.get_bounding_client_rect();
     let most = |side: Result<JsValue, JsValue>, length: f64| {
@@ -149,29 +153,31 @@ pub fn place(element: &HtmlElement, x: f64, y: f64) {
     set_style(element, "--y", &format!("{y}px"));
 }
 
-/// How much larger an element is shown than it is laid out.
+/// Returns the ratio of an element's displayed width to its layout width.
 pub fn magnified(element: &Element) -> f64 {
     let (shown, laid) = (element.get_bounding_client_rect().width(), f64::from(element.client_width()));
     if shown > 0.0 && laid > 0.0 { shown / laid } else { 1.0 }
 }
 
-/// Where an event of the pointer is in an element, in the pixels that it is laid out in.
+/// Returns the position of a pointer event relative to `element`, in layout pixels.
 pub fn point_in(element: &Element, event: &web_sys::MouseEvent) -> (f64, f64) {
     let (place, larger) = (element.get_bounding_client_rect(), magnified(element));
     let x = (f64::from(event.client_x()) - place.left()) / larger;
     (x, (f64::from(event.client_y()) - place.top()) / larger)
 }
 
-/// A size in pixels that changes.
+/// A reactive width and height, in pixels.
 pub type Size = ReadSignal<(f64, f64)>;
 
-/// The size of an element as it changes with the window and the page's layout, in pixels.
+/// Returns a signal that tracks an element's size in pixels.
 pub fn size_of(of: &El) -> Size {
     measured(of).0
 }
 
-/// The same, and a way to have it measured at once: the browser tells of a change only when it is about to paint, and
-/// whoever draws for that size would draw twice.
+/// Returns a signal that tracks an element's size, and a function that updates it immediately.
+///
+/// The browser reports a resize only just before painting, so a caller that waited for it would have to draw
+/// twice.
 pub fn measured(of: &El) -> (Size, Rc<dyn Fn()>) {
     let (size, set_size) = signal((0.0, 0.0));
     let measured = of.raw().clone();
@@ -193,10 +199,12 @@ pub fn measured(of: &El) -> (Size, Rc<dyn Fn()>) {
     (size, now)
 }
 
-/// The room inside an element's borders and scrollbars, rounded down. `clientHeight` rounds to the nearest pixel: a picture
-/// of that height can overflow, and then scrollbars change the room, without end.
+/// Returns the size inside an element's borders and scrollbars, rounded down.
+///
+/// `clientHeight` rounds to the nearest pixel. A picture of that height could overflow, and the resulting
+/// scrollbars would cause an endless resize loop.
 fn inner_size(element: &Element) -> (f64, f64) {
-    /// On a scaled screen a whole length is stored with an error below this, in pixels.
+    /// Upper bound on the rounding error of a whole-pixel length on a scaled display, in pixels.
     const NOISE: f64 = 0.05;
     let down = |inner: i32, side: &str, outer: fn(&HtmlElement) -> i32| {
         // Unlike the bounding rectangle, the computed style ignores transforms.
@@ -209,7 +217,7 @@ fn inner_size(element: &Element) -> (f64, f64) {
     )
 }
 
-/// Offers text to the person as a file.
+/// Downloads `text` as a file with the given name and the MIME type `kind`.
 pub fn download(name: &str, kind: &str, text: &str) {
     let parts = js_sys::Array::of1(&text.into());
     let options = web_sys::BlobPropertyBag::new();
@@ -219,7 +227,7 @@ pub fn download(name: &str, kind: &str, text: &str) {
     }
 }
 
-/// Hands a file to the person.
+/// Downloads `blob` as a file with the given name.
 pub fn download_blob(name: &str, blob: &web_sys::Blob) {
     let Ok(url) = web_sys::Url::create_object_url_with_blob(blob) else { return };
     if let Ok(link) = document().create_element("a")
@@ -232,9 +240,9 @@ pub fn download_blob(name: &str, blob: &web_sys::Blob) {
     let _ = web_sys::Url::revoke_object_url(&url);
 }
 
-/// Puts text on the clipboard, and says whether the browser did it.
+/// Copies `text` to the clipboard. Returns whether it succeeded.
 pub async fn copy(text: &str) -> bool {
-    // Without a secure context there is no clipboard, and asking for it would be an error.
+    // The clipboard API is missing outside a secure context, and calling it would throw.
     let clipboard = js_sys::Reflect::get(&window().navigator(), &"clipboard".into());
     if !clipboard.is_ok_and(|clipboard| clipboard.is_object()) {
         return false;

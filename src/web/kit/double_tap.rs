@@ -1,43 +1,45 @@
-//! The guard against double taps and double clicks, for places where the first tap changes what the second would hit.
+//! Guards against double taps and double clicks where the first tap changes what the second would hit.
 //!
-//! The browser's count of clicks serves where one control stays in place. [`FirstTap`] serves where another control moves
-//! under the finger, which a browser may count anew.
+//! The browser's click count is enough if the control stays in place. Use [`FirstTap`] if a different control
+//! moves under the finger, because the browser may then restart its count.
 
 use web_sys::MouseEvent;
 
 use crate::kit::prelude::*;
 
-/// A click this soon after another, in milliseconds, and this near, in pixels, repeats it.
+/// Time limit for the second click of a double click, in milliseconds. `NEAR` is the distance limit in
+/// pixels.
 const SOON: f64 = 600.0;
 const NEAR: i32 = 24;
 
-/// Whether the browser counts a click as the second or a later one in a row.
+/// Returns whether the browser counts `click` as the second or later in a rapid series.
 pub fn is_repeat(click: &MouseEvent) -> bool {
     click.detail() >= 2
 }
 
-/// Whether it is exactly the second: for a button that may also be clicked through quickly.
+/// Returns whether `click` is exactly the second in a rapid series. Use it for a button that users may
+/// deliberately click many times.
 pub fn is_second(click: &MouseEvent) -> bool {
     click.detail() == 2
 }
 
-/// The time and place of a tap. Copies share their state.
+/// The time and position of a tap, recorded to detect a double tap. Copies of this handle share state.
 #[derive(Clone, Copy)]
 pub struct FirstTap(StoredValue<Option<(f64, i32, i32)>>);
 
 impl FirstTap {
-    /// With no tap noted.
+    /// Creates a handle with no tap recorded.
     pub fn new() -> Self {
         Self(StoredValue::new(None))
     }
 
-    /// Notes a tap. A click by key has no place, so nothing repeats it.
+    /// Records a tap. A keyboard click has no position, so it clears the record instead.
     pub fn note(self, click: &MouseEvent) {
         let tap = (click.detail() > 0).then(|| (click.time_stamp(), click.client_x(), click.client_y()));
         self.0.try_set_value(tap);
     }
 
-    /// Whether a click comes soon after the noted tap, and near it.
+    /// Returns whether `click` is close to the recorded tap in both time and position.
     pub fn is_repeated_by(self, click: &MouseEvent) -> bool {
         self.0.try_get_value().flatten().is_some_and(|(time, x, y)| {
             let distance = (click.client_x() - x).abs().max((click.client_y() - y).abs());

@@ -1,32 +1,32 @@
-//! The programs and figures that a user has written, in the browser's storage. None is ever removed.
+//! Drafts of the user's programs and figures, saved in browser storage. Drafts are never deleted.
 //!
-//! A tab remembers the text in each of its editors, and the draft that holds it. The first key after another text was opened
-//! begins a new draft, and so does a key after another tab has changed the draft.
+//! Each tab remembers the text in each of its editors and which draft holds it. An edit starts a new draft if
+//! a different text has been opened since the last edit, or if another tab has changed the draft.
 
 use lightcone_engine::base::Sort;
 
 use crate::kit::menu::Item;
 use crate::kit::storage;
 
-/// The place of the sandbox's programs.
+/// The editor ID for the sandbox's programs.
 pub const SANDBOX: &str = "sandbox";
 
-/// The place of Draw's figures.
+/// The editor ID for the figures of the Draw screen.
 pub const DRAW: &str = "draw";
 
-/// How the names of a place's drafts begin among the settings.
+/// Returns the prefix of the storage keys for an editor's drafts.
 fn prefix(place: &str) -> &'static str {
     if place == DRAW { "figure-" } else { "program-" }
 }
 
-/// A stored text.
+/// A saved program or figure.
 pub struct Draft {
     id: String,
-    /// When it was changed last, in milliseconds since 1970.
+    /// The time of the last change, in milliseconds since the Unix epoch.
     pub at: f64,
-    /// The editor that it was typed in: `sandbox`, `draw`, or a lesson's step.
+    /// The ID of the editor in which the draft was written: `sandbox`, `draw`, or a lesson step.
     pub place: String,
-    /// The text.
+    /// The draft's source text.
     pub text: String,
 }
 
@@ -39,7 +39,7 @@ impl Draft {
     }
 }
 
-/// All figures or all programs, whichever a place holds, newest first.
+/// Returns all drafts of the kind (figures or programs) that the given editor uses, newest first.
 fn all(place: &str) -> Vec<Draft> {
     let dated = |id: String| Some((format!("{:015}", Draft::of(place, &id)?.at as u64), id));
     let mut ids: Vec<(String, String)> =
@@ -48,7 +48,8 @@ fn all(place: &str) -> Vec<Draft> {
     ids.iter().rev().filter_map(|(_, id)| Draft::of(place, id)).collect()
 }
 
-/// The same as the items of a menu, each with its `name` and time. Equal texts are listed once.
+/// Returns a menu item for each draft of the kind that an editor uses, labelled with `name` and the time.
+/// Identical texts are listed once.
 pub fn items(place: &str, name: fn(&Draft) -> String, open: impl Fn(String) + Copy + 'static) -> Vec<Item> {
     let all = all(place);
     let is_first = |(nth, draft): &(usize, &Draft)| all[..*nth].iter().all(|newer| newer.text != draft.text);
@@ -61,7 +62,7 @@ pub fn items(place: &str, name: fn(&Draft) -> String, open: impl Fn(String) + Co
     all.iter().enumerate().filter(is_first).map(item).collect()
 }
 
-/// The text with which an editor begins: what this tab had in it, or else the last that was typed there.
+/// Returns an editor's initial text: what it last showed in this tab, or else its newest draft.
 pub fn last(place: &str) -> Option<String> {
     if let Some((_, text)) = of_tab(place) {
         return Some(text);
@@ -71,14 +72,14 @@ pub fn last(place: &str) -> Option<String> {
     Some(draft.text)
 }
 
-/// Notes that an editor shows a text that was not typed.
+/// Records that `text` was loaded into an editor rather than typed, so that the next edit starts a new draft.
 pub fn open(place: &str, text: &str) {
     if of_tab(place).is_none_or(|(_, shown)| shown != text) {
         set_of_tab(place, "", text);
     }
 }
 
-/// Stores what was typed.
+/// Saves an editor's text after an edit.
 pub fn keep(place: &str, text: &str) {
     let now = js_sys::Date::now() as u64;
     let own =
@@ -88,16 +89,17 @@ pub fn keep(place: &str, text: &str) {
     set_of_tab(place, &id, text);
 }
 
-/// What was typed last in an editor, in any tab.
+/// Returns an editor's most recent draft from any tab.
 pub fn newest(place: &str) -> Option<Draft> {
     all(place).into_iter().find(|draft| draft.place == of_attempt(place))
 }
 
-/// Adds a text that was typed elsewhere at some time. The editor opens it next if it is the newest; returns whether it is.
+/// Imports a draft that was written elsewhere at the time `at`, unless it is a duplicate. Returns whether it
+/// became the newest draft, which the editor will open next.
 pub fn adopt(place: &str, at: u64, text: &str) -> bool {
     let (own, at) = (of_attempt(place), at.min(js_sys::Date::now() as u64));
     let there: Vec<Draft> = all(place).into_iter().filter(|draft| draft.place == own).collect();
-    // A hand-in does not keep the blanks at the end of a line.
+    // Ignore whitespace, because a hand-in strips it from the ends of lines.
     if there.iter().any(|draft| draft.text.split_whitespace().eq(text.split_whitespace())) {
         return false;
     }
@@ -113,7 +115,8 @@ pub fn adopt(place: &str, at: u64, text: &str) -> bool {
     is_newest
 }
 
-/// The place as a draft names it. In the SCORM package, another attempt's mend must not solve a step by itself.
+/// Returns the editor ID as stored in a draft. In a SCORM package, lesson editors are scoped to the attempt,
+/// so that a fix from another attempt cannot solve a step automatically.
 fn of_attempt(place: &str) -> String {
     if [SANDBOX, DRAW].contains(&place) {
         place.to_owned()
@@ -122,7 +125,7 @@ fn of_attempt(place: &str) -> String {
     }
 }
 
-/// The id of an editor's draft, which may be empty, and its text.
+/// Returns the draft ID (possibly empty) and the text that an editor has in this tab.
 fn of_tab(place: &str) -> Option<(String, String)> {
     let stored = storage::of_tab(&format!("editor-{place}"))?;
     stored.split_once('\n').map(|(id, text)| (id.to_owned(), text.to_owned()))

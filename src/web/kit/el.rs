@@ -1,8 +1,11 @@
-//! Builds DOM elements with attributes, listeners and children, and keeps them up to date by effects of `reactive_graph`.
+//! Builds DOM elements with attributes, listeners and children, and updates them through `reactive_graph`
+//! effects.
 //!
-//! An [`El`] wraps the browser's own element. There is no type for each view, which keeps the wasm module small.
+//! An [`El`] wraps a native DOM element. Views have no individual types, which keeps the WebAssembly module
+//! small.
 //!
-//! Effects and listeners that are made inside [`El::shows`], [`El::shows_if`] or [`El::each`] live until that content is rebuilt.
+//! Effects and listeners created inside [`El::shows`], [`El::shows_if`] or [`El::each`] live until that
+//! content is rebuilt.
 
 use std::any::Any;
 use std::cell::RefCell;
@@ -15,35 +18,36 @@ use crate::kit::memo::Memo;
 use crate::kit::panic;
 use crate::kit::prelude::*;
 
-/// An element that is being put together, or is in the document already. Copies are the same element.
+/// A handle to a DOM element, with builder methods. Clones refer to the same element.
 #[derive(Clone, Debug)]
 pub struct El(Element);
 
-/// Sets something of an element to a text, or takes it away.
+/// A callback that sets an attribute, class or text of an element, or removes it when given `None`.
 type Setter = Box<dyn Fn(&Element, Option<&str>)>;
 
-/// An element of HTML.
+/// Creates an HTML element.
 pub fn el(tag: &str) -> El {
     made(document().create_element(tag))
 }
 
-/// An element of SVG.
+/// Creates an SVG element.
 pub fn svg(tag: &str) -> El {
     made(document().create_element_ns(Some("http://www.w3.org/2000/svg"), tag))
 }
 
-/// A browser refuses only names that no element can have. What it gives then, no document takes.
+/// Wraps the result of creating an element. Creation fails only for an invalid tag name, and the wrapped
+/// error can then not be inserted into a document.
 fn made(element: Result<Element, JsValue>) -> El {
     El(element.unwrap_or_else(JsCast::unchecked_into))
 }
 
-/// A button that does something.
+/// Creates a button that calls `then` when clicked.
 pub fn button(class: &str, then: impl Fn() + 'static) -> El {
     el("button").attr("type", "button").class(class).on("click", move |_: Event| then())
 }
 
-/// Runs `then` now, and again whenever a signal that it read has changed, for as long as what it was called in
-/// lives. Once the module has stopped, nothing is run any more.
+/// Runs `then` immediately, and again whenever a signal that it read changes. The effect ends when the
+/// current reactive scope is disposed or the module panics.
 pub fn follow(then: impl FnMut() + 'static) {
     follow_boxed(Box::new(then));
 }
@@ -57,28 +61,28 @@ fn follow_boxed(mut then: Box<dyn FnMut()>) {
     keep(Box::new(RenderEffect::new(run)));
 }
 
-/// Keeps something for as long as what this was called in lives.
+/// Keeps a value alive until the current reactive scope is disposed.
 fn keep(what: Box<dyn Any>) {
     StoredValue::new_local(what);
 }
 
 impl El {
-    /// The browser's element.
+    /// Returns the underlying DOM element.
     pub fn raw(&self) -> &Element {
         &self.0
     }
 
-    /// The browser's element as one of its kinds, if it is of that kind.
+    /// Casts the DOM element to `T`, or returns `None` if it has a different type.
     pub fn cast<T: JsCast + Clone>(&self) -> Option<T> {
         self.0.dyn_ref::<T>().cloned()
     }
 
-    /// Puts the focus on it.
+    /// Focuses the element and scrolls it into view.
     pub fn focus(&self) {
         crate::kit::dom::focus(&self.0);
     }
 
-    /// Takes the focus without scrolling.
+    /// Focuses the element without scrolling.
     pub fn focus_in_place(&self) {
         crate::kit::dom::focus_in_place(&self.0);
     }
@@ -99,27 +103,27 @@ impl El {
         self
     }
 
-    /// Sets the classes; none if the text is empty.
+    /// Sets the `class` attribute. Does nothing if `names` is empty.
     #[must_use]
     pub fn class(self, names: &str) -> Self {
         if names.is_empty() { self } else { self.attr("class", names) }
     }
 
-    /// Adds text, which is only ever text.
+    /// Appends a text node. The text is never parsed as HTML.
     #[must_use]
     pub fn text(self, text: &str) -> Self {
         let _ = self.0.append_with_str_1(text);
         self
     }
 
-    /// Sets what is in it to HTML. To be called with what was written by us or made harmless.
+    /// Sets the element's inner HTML, which must be trusted or sanitised.
     #[must_use]
     pub fn html(self, html: &str) -> Self {
         self.0.set_inner_html(html);
         self
     }
 
-    /// Adds a child.
+    /// Appends a child element.
     #[must_use]
     #[expect(clippy::needless_pass_by_value, reason = "what is added is not put together any further")]
     pub fn child(self, child: El) -> Self {
@@ -127,7 +131,7 @@ impl El {
         self
     }
 
-    /// Adds a child if there is one.
+    /// Appends `child` if it is `Some`.
     #[must_use]
     pub fn maybe(self, child: Option<El>) -> Self {
         match child {
@@ -136,21 +140,23 @@ impl El {
         }
     }
 
-    /// Adds children.
+    /// Appends several child elements.
     #[must_use]
     pub fn children(self, children: impl IntoIterator<Item = El>) -> Self {
         children.into_iter().fold(self, Self::child)
     }
 
-    /// Calls `then` with each event of a kind.
+    /// Adds a listener for the event type `event`.
     #[must_use]
     pub fn on<E: JsCast + 'static>(self, event: &str, then: impl Fn(E) + 'static) -> Self {
         self.on_boxed(event, Box::new(move |event: Event| then(event.unchecked_into())));
         self
     }
 
-    /// Calls `then` when this form is submitted with valid fields. A sandboxed frame may get no `submit` event, so this takes
-    /// the click on the form's button, which Enter in a field causes too.
+    /// Calls `then` when this form is submitted with valid fields.
+    ///
+    /// A sandboxed iframe may get no `submit` event, so this listens for a click on the submit button, which
+    /// pressing Enter in a field also triggers.
     #[must_use]
     pub fn on_submit(self, then: impl Fn() + 'static) -> Self {
         let form: web_sys::HtmlFormElement = self.0.clone().unchecked_into();
@@ -176,7 +182,7 @@ impl El {
         keep(Box::new(Listener { element: self.0.clone(), event: event.to_owned(), closure }));
     }
 
-    /// Follows a text: `Some` sets an attribute, `None` takes it away.
+    /// Binds an attribute to a reactive value. `None` removes the attribute.
     #[must_use]
     pub fn attr_by(self, name: &'static str, value: impl Fn() -> Option<String> + 'static) -> Self {
         self.compared(
@@ -191,19 +197,19 @@ impl El {
         self
     }
 
-    /// Follows a condition with an attribute that says `true` or `false`, as those of ARIA do.
+    /// Binds an attribute to a reactive condition, written as `true` or `false` as ARIA requires.
     #[must_use]
     pub fn flag_by(self, name: &'static str, value: impl Fn() -> bool + 'static) -> Self {
         self.attr_by(name, move || Some(if value() { "true" } else { "false" }.to_owned()))
     }
 
-    /// Follows a condition with an attribute that is there or not, such as `disabled`.
+    /// Binds the presence of a boolean attribute, such as `disabled`, to a reactive condition.
     #[must_use]
     pub fn has_by(self, name: &'static str, value: impl Fn() -> bool + 'static) -> Self {
         self.attr_by(name, move || value().then(String::new))
     }
 
-    /// Follows a condition with a class.
+    /// Toggles a CSS class according to a reactive condition.
     #[must_use]
     pub fn class_by(self, name: &'static str, value: impl Fn() -> bool + 'static) -> Self {
         self.compared(
@@ -215,7 +221,7 @@ impl El {
         self
     }
 
-    /// Follows a text with all that is in it.
+    /// Binds the element's entire text content to a reactive string.
     #[must_use]
     pub fn text_by(self, text: impl Fn() -> String + 'static) -> Self {
         self.compared(
@@ -225,7 +231,7 @@ impl El {
         self
     }
 
-    /// Follows a text with a property of the browser's object, such as `value`.
+    /// Binds a DOM property, such as `value`, to a reactive string.
     #[must_use]
     pub fn prop_by(self, name: &'static str, value: impl Fn() -> String + 'static) -> Self {
         let element = self.0.clone();
@@ -235,7 +241,7 @@ impl El {
         self
     }
 
-    /// Follows a condition with a property of the browser's object, such as `checked`.
+    /// Binds a boolean DOM property, such as `checked`, to a reactive condition.
     #[must_use]
     pub fn prop_if(self, name: &'static str, value: impl Fn() -> bool + 'static) -> Self {
         let element = self.0.clone();
@@ -245,7 +251,7 @@ impl El {
         self
     }
 
-    /// Sets something of the element each time that the text differs, and only then.
+    /// Calls `set` with the reactive `value`, initially and then only when the value changes.
     fn compared(&self, value: Box<dyn Fn() -> Option<String>>, set: Setter) {
         let element = self.0.clone();
         let mut last: Option<Option<String>> = None;
@@ -258,15 +264,15 @@ impl El {
         }));
     }
 
-    /// Shows at this place whatever `content` makes, and makes it anew when a signal that it read has changed.
+    /// Appends the children that `content` returns, and rebuilds them whenever a signal that it read changes.
     #[must_use]
     pub fn shows(self, content: impl Fn() -> Vec<El> + 'static) -> Self {
         self.shows_boxed(Box::new(content));
         self
     }
 
-    /// Shows something at this place while a condition holds. It is made once each time that the condition
-    /// begins to hold.
+    /// Appends children that exist only while `is_shown` is true. `content` runs once each time the condition
+    /// becomes true.
     #[must_use]
     pub fn shows_if(
         self,
@@ -296,8 +302,8 @@ impl El {
         }));
     }
 
-    /// Shows a list at this place. A row stays the same element for as long as its key is listed, and is given its
-    /// item through a signal, so that the focus and what is open stay where they are.
+    /// Appends a keyed, reactive list. Each row keeps its element while its key is present and receives
+    /// updates through a signal, which preserves focus and expanded state.
     #[must_use]
     pub fn each<T, K>(
         self,
@@ -317,7 +323,7 @@ impl El {
             for item in items() {
                 let own = key(&item);
                 let is_it = |row: &Option<(K, RwSignal<T>)>| row.as_ref().is_some_and(|row| row.0 == own);
-                // Lists keep their order as a rule, so that the row sought is the next one.
+                // Lists usually keep their order, so start searching at the next row.
                 let place = (from..old.len()).chain(0..from).find(|place| is_it(&old[*place]));
                 kept.push(match place.and_then(|place| Some((place, old[place].take()?))) {
                     Some((place, (key, before))) => {
@@ -341,7 +347,7 @@ impl El {
         self
     }
 
-    /// Shows rows at this place, as `list` asks for them.
+    /// Appends a reactive list whose rows `list` keeps or creates on each update.
     fn lists(&self, mut list: Box<dyn FnMut(&mut Rows)>) {
         let end: Node = document().create_comment("").into();
         let _ = self.0.append_child(&end);
@@ -360,21 +366,21 @@ impl El {
     }
 }
 
-/// The rows of a list while it is made anew, each with what lives as long as it.
+/// The rows of a list during an update, each with the reactive scope that owns it.
 struct Rows {
-    /// Those that stood there, by their old places.
+    /// The previous rows, by their old index. A row becomes `None` once it is reused.
     old: Vec<Option<(El, Owner)>>,
-    /// Those that will.
+    /// The rows of the updated list, in order.
     new: Vec<(El, Owner)>,
 }
 
 impl Rows {
-    /// The next row is the one that stood at this place.
+    /// Appends the previous row with the given index to the updated list.
     fn keep(&mut self, place: usize) {
         self.new.extend(self.old.get_mut(place).and_then(Option::take));
     }
 
-    /// The next row is a new one.
+    /// Creates a row in a child scope of `around` and appends it to the updated list.
     fn make<S>(&mut self, around: &Owner, make: &mut dyn FnMut() -> (El, S)) -> S {
         let owner = around.child();
         let (element, item) = owner.with(|| untrack(make));
@@ -383,7 +389,8 @@ impl Rows {
     }
 }
 
-/// Puts elements before `end`, the last first, moving only what does not stand where it should.
+/// Arranges `rows` in order before the node `end`. It works backwards and moves only the rows that are out of
+/// position.
 fn put_in_order(parent: &Node, end: &Node, rows: &[(El, Owner)]) {
     let mut next = end.clone();
     for (element, _) in rows.iter().rev() {
@@ -395,7 +402,8 @@ fn put_in_order(parent: &Node, end: &Node, rows: &[(El, Owner)]) {
     }
 }
 
-/// A listener, which ends before its closure does: an element that is taken away while it has the focus still says so.
+/// An event listener that is unregistered before its closure is dropped. This is needed because a focused
+/// element still fires events when it is removed.
 struct Listener {
     element: Element,
     event: String,
@@ -409,7 +417,7 @@ impl Drop for Listener {
     }
 }
 
-/// Puts elements into the document's body.
+/// Appends `elements` to the document's body.
 pub fn mount(elements: &[El]) {
     if let Some(body) = document().body() {
         for element in elements {

@@ -1,7 +1,7 @@
-//! Texts that are kept in the present entry of the browser's history. They outlive a reload where the storage is full or
-//! refused, as in a frame of another host, and are gone when the tab is closed.
+//! A string store in the current browser history entry. Its values survive a reload even if web storage is
+//! full or blocked, as in a cross-site iframe, and are lost when the tab closes.
 //!
-//! Must not know what is kept.
+//! Must not depend on what is stored.
 
 use std::cell::RefCell;
 
@@ -11,29 +11,30 @@ use wasm_bindgen::{JsCast, JsValue};
 use crate::kit::prelude::window;
 
 thread_local! {
-    /// The state that was written last, into whichever entry, or else the one that the page started with.
+    /// The state most recently written to any history entry, or else the state with which the page loaded.
     static LATEST: RefCell<Option<Object>> =
         RefCell::new(window().history().and_then(|it| it.state()).ok().and_then(|it| it.dyn_into().ok()));
 }
 
-/// Brings the present entry up to date after a link, Back or Forward, which lead to one with older texts or none.
+/// Writes the latest state to the current history entry. Needed after a link, Back or Forward, because the
+/// new entry has stale state or none.
 pub fn carry_over() {
     if let (Some(latest), Ok(history)) = (LATEST.with_borrow(Clone::clone), window().history()) {
         let _ = history.replace_state(&latest, "");
     }
 }
 
-/// All that is kept, for whoever writes another address into the history.
+/// Returns the whole stored state, for callers that push or replace a history entry.
 pub fn all() -> JsValue {
     LATEST.with_borrow(Clone::clone).map_or(JsValue::NULL, Into::into)
 }
 
-/// The text of this name.
+/// Returns the string stored under `name`, if any.
 pub fn item(name: &str) -> Option<String> {
     Reflect::get(&all(), &name.into()).ok()?.as_string().filter(|text| !text.is_empty())
 }
 
-/// Keeps a text; an empty one is none.
+/// Stores `text` under `name`. An empty string counts as no value.
 pub fn set_item(name: &str, text: &str) {
     let (next, before) = (Object::new(), all());
     if let Some(before) = before.dyn_ref::<Object>() {

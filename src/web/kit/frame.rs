@@ -1,30 +1,32 @@
-//! Whether the page stands in a frame of another page, and which form it takes there.
+//! Detects whether the page runs in an iframe, and which layout it should use there.
 
 use crate::kit::prelude::*;
 
-/// Up to this height a frame has room for a step and its picture alone, in pixels.
+/// Iframe height below which only one lesson step and its picture are shown, in pixels.
 const LOW: f64 = 560.0;
 
-/// The name of a frame that shows the whole page however low it is, as that of the SCORM launch page.
+/// The name of an iframe that always shows the full page regardless of its height. The SCORM launch page uses
+/// it.
 const WHOLE: &str = "lightcone-whole";
 
-/// Whether the page shows one step with its picture and little else: asked for by `?embed`, or for want of room.
+/// Returns whether the page uses the minimal embedded layout, either because the URL has `?embed` or because
+/// its iframe is too short.
 pub fn is_embedded() -> bool {
     asks_to_embed() || is_framed() && height() < LOW && window().name().ok().as_deref() != Some(WHOLE)
 }
 
-/// Whether the address has `?embed`.
+/// Returns whether the URL has the query parameter `embed`.
 pub fn asks_to_embed() -> bool {
     let query = window().location().search().unwrap_or_default();
     query.trim_start_matches('?').split('&').any(|part| part == "embed" || part.starts_with("embed="))
 }
 
-/// The height of the page's window, in pixels.
+/// Returns the window's inner height, in pixels.
 pub fn height() -> f64 {
     window().inner_height().ok().and_then(|height| height.as_f64()).unwrap_or(f64::MAX)
 }
 
-/// Whether the page stands in a frame.
+/// Returns whether the page runs inside an iframe.
 pub fn is_framed() -> bool {
     window().parent().ok().flatten().is_some_and(|parent| parent != window())
 }

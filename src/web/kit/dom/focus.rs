@@ -1,5 +1,5 @@
-//! Moves the focus, and scrolls an element into sight. In a frame the browser's own calls would also scroll the host page,
-//! so `.clippy.toml` bans them everywhere else.
+//! Moves focus and scrolls elements into view. In an iframe, the native methods would also scroll the host
+//! page, so `.clippy.toml` bans them outside this module.
 
 #![expect(clippy::disallowed_methods, reason = "the one place for these calls")]
 
@@ -12,10 +12,11 @@ use super::{pixels, when_settled};
 use crate::kit::frame::is_framed;
 use crate::kit::prelude::*;
 
-/// The attribute of what has the focus when its dialog opens. Browsers refuse `autofocus` in a frame of another site.
+/// The attribute that marks the element to focus when its dialog opens. Browsers block `autofocus` in
+/// cross-origin frames.
 pub const FIRST_FOCUS: &str = "data-autofocus";
 
-/// Gives an element the focus, and brings it into sight.
+/// Focuses `element` and scrolls it into view.
 pub fn focus(element: &Element) {
     if is_framed() {
         focus_in_place(element);
@@ -26,7 +27,7 @@ pub fn focus(element: &Element) {
     }
 }
 
-/// Gives an element the focus, and scrolls nothing.
+/// Focuses `element` without scrolling.
 pub fn focus_in_place(element: &Element) {
     let options = FocusOptions::new();
     options.set_prevent_scroll(true);
@@ -34,13 +35,15 @@ pub fn focus_in_place(element: &Element) {
     let offset = |it: &Element| (it.scroll_left(), it.scroll_top());
     let before = Vec::from_iter(around.map(|it| (offset(&it), it)));
     let _ = element.unchecked_ref::<HtmlElement>().focus_with_options(&options);
-    // Chrome on Android ignores the option. Only this document can be scrolled back.
+    // Chrome on Android ignores `preventScroll`. Undo the scroll, which is only possible within this
+    // document.
     for ((left, top), outer) in before.iter().filter(|(was, it)| *was != offset(it)) {
         outer.scroll_to_with_x_and_y(f64::from(*left), f64::from(*top));
     }
 }
 
-/// Starts a new screen at its title, since the link that led there is gone. A frame takes no focus from its host page.
+/// Focuses a new screen's title and scrolls to the top, since the previously focused link is gone. In an
+/// iframe, it does not take focus from the host page.
 pub fn start_at(title: &Element) {
     let title = title.clone();
     when_settled(move || {
@@ -51,7 +54,7 @@ pub fn start_at(title: &Element) {
     });
 }
 
-/// Opens a dialog, with the focus on its [`FIRST_FOCUS`] or else on its first control.
+/// Opens a modal dialog and focuses its [`FIRST_FOCUS`] element, or else its first control.
 pub fn show_modal(dialog: &HtmlDialogElement) {
     // The browser finds nothing to focus in an inert dialog, and so scrolls nothing.
     dialog.set_inert(is_framed());
@@ -64,12 +67,13 @@ pub fn show_modal(dialog: &HtmlDialogElement) {
     }
 }
 
-/// Scrolls as little as it takes to bring an element into sight, once the page has settled.
+/// Scrolls `element` into view by the shortest distance, once pending updates have reached the DOM.
 pub fn reveal(element: Element) {
     when_settled(move || scroll_to(&element, ScrollLogicalPosition::Nearest));
 }
 
-/// Brings an element into sight, from its top, by scrolling only the ancestor that a selector names.
+/// Scrolls `element` into view, moving only the ancestor that matches the selector `ancestor`. If the element
+/// does not fit, its top is shown.
 pub fn reveal_within(ancestor: &str, element: &Element) {
     if let Ok(Some(outer)) = element.closest(ancestor) {
         let (own, room) = (element.get_bounding_client_rect(), outer.get_bounding_client_rect());
@@ -78,7 +82,7 @@ pub fn reveal_within(ancestor: &str, element: &Element) {
     }
 }
 
-/// Scrolls an element's content back to where it began.
+/// Resets an element's scroll position to the top left.
 pub fn scroll_to_origin(element: &Element) {
     element.scroll_to_with_x_and_y(0.0, 0.0);
 }
@@ -97,10 +101,10 @@ fn scroll_to(element: &Element, block: ScrollLogicalPosition) {
     element.scroll_into_view_with_scroll_into_view_options(&options);
 }
 
-/// Does what `scrollIntoView` does, up to the edge of this document.
+/// Emulates `scrollIntoView` without scrolling the host page.
 fn scroll_inside_frame(element: &Element, block: ScrollLogicalPosition) {
     let mut inner = element.clone();
-    // What is fixed to the window does not move with its ancestors.
+    // An element with fixed positioning does not move with its ancestors.
     while let Some(outer) = inner.parent_element().filter(|_| super::style(&inner, "position") != "fixed") {
         let (own, room) = (element.get_bounding_client_rect(), outer.get_bounding_client_rect());
         let (left, top) =
@@ -121,7 +125,8 @@ fn scroll_inside_frame(element: &Element, block: ScrollLogicalPosition) {
     }
 }
 
-/// The shortest scroll that aligns an element's start or its end, or none if it is inside the box or covers it.
+/// Returns the shorter of the scroll distances that align an element's start or end with its container.
+/// Returns 0 if the element lies inside the container or covers it.
 fn nearest(to_start: f64, to_end: f64) -> f64 {
     0.0_f64.clamp(to_start.min(to_end), to_start.max(to_end))
 }
