@@ -283,7 +283,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn zooming_keeps_the_place_under_the_pointer() {
+    fn zooming_keeps_the_anchor_point_fixed() {
         let window = Window::new(100.0, 300.0);
         let closer = window.zoomed(0.5, 150.0);
         assert_eq!((closer.from, closer.to), (125.0, 225.0));
@@ -291,7 +291,7 @@ mod tests {
     }
 
     #[test]
-    fn a_window_is_never_empty_nor_turned_round() {
+    fn window_is_never_empty_or_reversed() {
         assert_eq!(Window::new(5.0, 2.0), Window::new(2.0, 5.0));
         assert!(Window::new(3.0, 3.0).length() > 0.0);
     }

@@ -248,7 +248,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn assumptions_are_denied_in_plain_words() {
+    fn assumptions_are_negated_grammatically() {
         let cases = [
             ("The network is reliable", "the network is not reliable"),
             ("Topology doesn't change", "topology does change"),
@@ -263,7 +263,7 @@ mod tests {
     }
 
     #[test]
-    fn exact_times_keep_every_digit_and_no_zero_too_many() {
+    fn exact_times_keep_all_digits_without_trailing_zeros() {
         let shown = [0, 7, 1_500, 26_400_000_000, 1_002_000_500].map(|n| exact(TrueTime(n)));
         assert_eq!(shown, ["0 ns", "7 ns", "1.5 µs", "26.4 s", "1.002 000 5 s"]);
         assert_eq!(wall(WallReading(-1_500)), "−1.5 µs");
