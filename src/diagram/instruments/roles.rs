@@ -1,4 +1,5 @@
-//! The instrument `roles`: a row for each node on true time, with the role or the value that it holds, and the messages between.
+//! The `roles` instrument. It draws a row for each node along true time, showing the role or value that the
+//! node holds, and the messages between the rows.
 
 mod fuse;
 mod lines;
@@ -20,10 +21,11 @@ use super::pen::Pen;
 use super::{Input, Instrument, Twin, timeline};
 use crate::words::rough;
 
-/// A dragged time is a multiple of this, in nanoseconds.
+/// Granularity of times set by dragging, in nanoseconds.
 const STEP: i64 = 100_000_000;
 
-/// No run says by itself which of its states are exclusive.
+/// Returns `false`: this instrument needs settings, because a run does not record which of its states are
+/// exclusive.
 pub(super) fn fits(_: &Trace, _: &[NodeCard]) -> bool {
     false
 }

@@ -1,4 +1,5 @@
-//! Reads a server's queue from its card, and each item's attempt and deadline from the trace and the sender's timers.
+//! Reads a server's queue from its card. Each item's attempt and deadline come from the trace and the
+//! sender's timers.
 
 use lightcone_engine::base::{Duration, EventId, MessageId, NodeId};
 use lightcone_engine::sim::{EventKind, Item, MessageState, NodeCard, NodeStatus, Trace, Widget};
@@ -12,26 +13,26 @@ const OPTIONS: [&str; 16] = [
     "at", "limit", "scale", "serving", "capacity", "timeout", "refused", "held", "useful", "band", "figure",
     "seconds", "slider", "pool", "breakers", "state",
 ];
-/// For how long a refused request stays in the picture.
+/// Time for which a rejected request stays in the picture.
 const FALL: Duration = Duration::millis(900);
 
 pub(super) struct ServerQueue {
     pub(super) card: NodeCard,
-    /// Each queue's label and items, the next one first.
+    /// The label and items of each queue, from front to back.
     pub(super) queues: Vec<(String, Vec<Queued>)>,
     pub(super) serving: Option<Queued>,
-    /// The requests on their last hop, each under its sender's name and with its progress from 0 to 1.
+    /// The requests on their last hop, each named after its sender and paired with its progress from 0 to 1.
     pub(super) arriving: Vec<(Queued, f64)>,
-    /// The requests that were just refused, each with its age from 0 to 1.
+    /// The recently rejected requests, each with the elapsed fraction of its display time.
     pub(super) falling: Vec<(Queued, f64)>,
     pub(super) refused: usize,
-    /// How many requests the senders hold back.
+    /// The number of requests that the senders are holding back.
     pub(super) held: u64,
-    /// Answers a second.
+    /// The server's capacity in replies per second, if known.
     pub(super) capacity: Option<u64>,
-    /// The name and the state of the dial that limits the queue.
+    /// The name and state of the dial that limits the queue's length, if any.
     pub(super) limit: Option<(String, DialState)>,
-    /// The least number of places that are drawn.
+    /// The minimum number of queue slots to draw.
     pub(super) scale: usize,
     pub(super) answers: Option<Answers>,
 }
@@ -67,7 +68,7 @@ pub(super) fn read(input: &Input<'_>) -> Result<ServerQueue, String> {
     let plain = |message| {
         let chip = input.engine.and_then(|engine| engine.chip(message, trace.payload(message)));
         let item = Queued::plain(trace.is_retry(message));
-        // Where the rows' items keep their own colours, so do the messages that bring them.
+        // If queued items keep their own colours, so do the messages that carry them.
         let tone =
             chip.filter(|_| spec.option("timeout").is_none()).map_or(item.tone, |it| widgets::tone(&it));
         Queued { tone, name: trace.shown_name(trace.sender(message)).to_owned(), ..item }
@@ -96,10 +97,11 @@ pub(super) fn read(input: &Input<'_>) -> Result<ServerQueue, String> {
     })
 }
 
-/// The node of `at`, or else the first one with a queue of that label.
+/// Returns the node named by the option `at`, or else the first node whose card has one of the requested
+/// queues.
 fn server(input: &Input<'_>) -> Result<NodeId, String> {
     let fields = &input.spec.fields;
-    // A node that is down has its rows without values.
+    // A node that is down still has its rows, but they have no values.
     let has_queue = |card: &NodeCard| {
         let is_down = card.status == NodeStatus::Down;
         let is_queue = |widget: &Widget| is_down || matches!(widget, Widget::Queue(_));
@@ -128,7 +130,7 @@ fn count(widget: Option<&Widget>) -> Option<u64> {
     if let Widget::Count { count, .. } = widget? { Some(*count) } else { None }
 }
 
-/// Whether the first thing that a node does upon a receive has this word.
+/// Returns whether the first event after `receive` is in the same turn and is labelled `word`.
 pub(super) fn leads_to(trace: &Trace, receive: EventId, word: &str) -> bool {
     trace
         .events_from(receive.index() + 1)
@@ -136,17 +138,18 @@ pub(super) fn leads_to(trace: &Trace, receive: EventId, word: &str) -> bool {
         .is_some_and(|next| trace.label_word(next) == word && trace.turn_of(next) == trace.turn_of(receive))
 }
 
-/// The requests to a server, from which the items of its rows are picked.
+/// The requests sent to a server, against which the items in its queue rows are matched.
 struct Requests<'a> {
     input: &'a Input<'a>,
-    /// All of them with their numbers, in the order of sending.
+    /// All requests with their label numbers, in send order.
     sent: Vec<(MessageId, Option<u32>)>,
-    /// Those that were accepted or are in the inbox, and are not picked yet; the latest last.
+    /// The requests that were accepted or are in the inbox and have not been matched to an item yet, oldest
+    /// first.
     accepted: Vec<MessageId>,
 }
 
 impl<'a> Requests<'a> {
-    /// The requests, and the receives of those that were refused.
+    /// Collects the requests sent to `node`. Also returns the receive events of the rejected ones.
     fn of(input: &'a Input<'a>, node: NodeId) -> (Self, Vec<EventId>) {
         let trace = input.trace();
         let is_request = |message: &MessageId| trace.receiver(*message) == node && !trace.is_reply(*message);
@@ -174,7 +177,8 @@ impl<'a> Requests<'a> {
         queue
     }
 
-    /// The latest request whose number is the item's text. Any other item keeps its own text and colour.
+    /// Matches a card item to the latest unmatched request whose number equals its text. An item without a
+    /// match keeps its own text and colour.
     fn take(&mut self, item: &Item) -> Queued {
         let trace = self.input.trace();
         let place = item.text.parse().ok().and_then(|own: u32| {
@@ -187,8 +191,10 @@ impl<'a> Requests<'a> {
         Queued { deadline: self.deadline(message), ..Queued::of(trace, message, trace.is_retry(message)) }
     }
 
-    /// A sender waits while it has a timer with one of the names in `timeout` and the request's number, or for the duration
-    /// that `timeout` gives.
+    /// Returns whether, and for how much longer, the sender is waiting for a reply to `message`.
+    ///
+    /// The option `timeout` is either a duration or a list of timer names. In the second case, the sender
+    /// waits while it has such a timer with the request's number.
     fn deadline(&self, message: MessageId) -> Deadline {
         let (input, trace) = (self.input, self.input.trace());
         let (Some(names), Some(engine), Some(sent)) =

@@ -1,4 +1,4 @@
-//! Draws a server's queue: the senders, the limit, the items that wait, and the server.
+//! Draws a server's queue: the senders, the length limit, the waiting items and the server.
 
 use lightcone_engine::base::Duration;
 use lightcone_engine::sim::{NodeCard, NodeStatus, Role};
@@ -12,15 +12,15 @@ use crate::instruments::{DialState, Direction, Effect, Handle, Input, Instrument
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::Tone;
 
-/// The strip's share where no answers are drawn in its place.
+/// The fraction of the stage's height given to the strip of lanes, unless the chart of replies replaces it.
 const STRIP: f64 = 0.36;
-/// The least number of places.
+/// Minimum number of queue slots drawn.
 const PLACES: usize = 14;
-/// A limit's whole range is drawn up to this length.
+/// Largest maximum of the limit dial for which the queue is drawn long enough to show the dial's whole range.
 const WHOLE_RANGE: i64 = 40;
-/// The most held-back requests that get a box.
+/// Maximum number of held-back requests that are drawn as boxes.
 const HELD: u64 = 40;
-/// The pipe's least height, in pixels.
+/// Minimum height of the queue's pipe, in pixels.
 const MIN_PIPE: f64 = 50.0;
 
 struct Picture<'a> {
@@ -28,17 +28,17 @@ struct Picture<'a> {
     server: &'a ServerQueue,
     pen: Pen,
     is_narrow: bool,
-    /// All places that are drawn, up to the server's card.
+    /// The area of all queue slots, up to the server's card.
     room: Rect,
     places: usize,
     pitch: f64,
-    /// Where the pipe begins: at the limit, if there is one.
+    /// The x coordinate of the queue's entrance, which is at the length limit if there is one.
     gate: f64,
 }
 
 pub(super) fn draw(input: &Input<'_>, server: &ServerQueue) -> Instrument {
     let (width, height, is_narrow) = (input.view.width, input.view.height, input.is_narrow());
-    // A low picture gives up its legend first, and then the answers.
+    // A short picture drops the legend first, and then the chart of replies.
     let (above, below, legend) = margins(is_narrow);
     let (spare, tiles) = (height - above - MIN_PIPE - below, (0.25 * height).clamp(96.0, 170.0));
     let answers = server.answers.as_ref().filter(|_| spare >= tiles);
@@ -78,7 +78,7 @@ pub(super) fn draw(input: &Input<'_>, server: &ServerQueue) -> Instrument {
     }
 }
 
-/// The heights above the pipe, below it, and of the legend.
+/// Returns the heights of the space above the pipe, the space below it and the legend, in pixels.
 fn margins(is_narrow: bool) -> (f64, f64, f64) {
     if is_narrow { (98.0, 54.0, 26.0) } else { (140.0, 68.0, 44.0) }
 }
@@ -120,7 +120,7 @@ impl<'a> Picture<'a> {
         if self.is_narrow { Font::Bold } else { Font::Title }
     }
 
-    /// The clients, and the requests that they hold back.
+    /// Draws the clients and the requests that they are holding back.
     fn senders(&mut self) {
         let is_sender = |card: &&NodeCard| {
             matches!(card.role, Some(Role::Client | Role::Station)) && card.node != self.server.card.node
@@ -179,7 +179,7 @@ impl<'a> Picture<'a> {
         }
     }
 
-    /// The requests that approach the queue, and those that are turned away at its gate.
+    /// Draws the requests that are approaching the queue, and those rejected at its entrance.
     fn traffic(&mut self) {
         let (start, size) = if self.is_narrow { (52.0, (13.0, 18.0)) } else { (116.0, (26.0, 32.0)) };
         let (end, y) = (self.gate - size.0, self.room.middle().y);
@@ -202,14 +202,14 @@ impl<'a> Picture<'a> {
         let (from, to) = (Point::new(end, y), self.bin());
         self.pen.arrow(from, to, Style::line(Tone::Lane, 1.5));
         for (nth, (item, age)) in self.server.falling.iter().enumerate().rev() {
-            // The uppermost has the letter that goes with its colour.
+            // The topmost box gets the text of a queued item with the same colour.
             let like = self.server.waiting().find(|it| nth == 0 && it.tone == item.tone);
             let item = Queued { text: like.map(|it| it.text.clone()).unwrap_or_default(), ..item.clone() };
             item.draw_moving(&mut self.pen, Rect::around(from.toward(to, 0.8 * age), size));
         }
     }
 
-    /// The answers on their way back above the pipe, and what the latest was worth to its client.
+    /// Draws the replies travelling back above the pipe, and whether the latest one arrived in time.
     fn replies(&mut self) {
         let (Some(answers), input) = (&self.server.answers, self.input) else { return };
         let (trace, (x, radius)) = (input.trace(), if self.is_narrow { (27.0, 6.0) } else { (66.0, 11.0) });
@@ -241,7 +241,7 @@ impl<'a> Picture<'a> {
         self.pen.text(Point::new(x, above_senders), &font.cut(text, 2.0 * x), font, tone, Anchor::Middle);
     }
 
-    /// Where refused requests end.
+    /// Returns the point towards which rejected requests fall.
     fn bin(&self) -> Point {
         let (back, drop) = if self.is_narrow { (26.0, 32.0) } else { (96.0, 42.0) };
         Point::new(self.gate - back, self.room.bottom() + drop)
@@ -286,7 +286,7 @@ impl<'a> Picture<'a> {
         area
     }
 
-    /// The counts below the pipe: wasted, turned away and held back.
+    /// Draws the counts of abandoned, rejected and held-back requests below the pipe.
     fn counts(&mut self) {
         let (room, server, font) = (self.room, self.server, self.font());
         let width = self.input.view.width;
@@ -298,7 +298,8 @@ impl<'a> Picture<'a> {
         let items = server.queues.first().map_or(&[][..], |(_, items)| items);
         let (count, y) = (server.waiting().filter(|it| it.is_abandoned()).count(), room.bottom() + 10.0);
         if count > 0 && !self.input.is_asking {
-            // The bracket spans only the unbroken run at the head, so that it covers no live request.
+            // The bracket spans only consecutive abandoned items at the front, so that it covers no live
+            // request.
             let run = items.iter().take_while(|it| it.is_abandoned()).count();
             let (left, right) = (room.right() - self.pitch * run as f64 + 1.0, room.right() - 1.0);
             if run == count {
@@ -322,7 +323,7 @@ impl<'a> Picture<'a> {
         self.pen.class("");
     }
 
-    /// Explains the colours, where the senders' timers are known.
+    /// Draws a legend for the item colours, if the senders' timeouts are known.
     fn legend(&mut self) {
         if self.input.spec.option("timeout").is_none() || is_absent(self.input, "legend") {
             return;
@@ -349,7 +350,8 @@ impl<'a> Picture<'a> {
     }
 }
 
-/// The limit across a pipe of so many places, with its handle if it can be dragged.
+/// Draws the queue's length limit as a line across the pipe. Returns its drag handle if the dial is
+/// adjustable.
 pub(super) fn limit(
     pen: &mut Pen,
     (name, dial): &(String, DialState),

@@ -1,4 +1,5 @@
-//! A timeout as a fuse on the row of the node that waits. Each sign of life restarts it, or a probe lights it until the reply.
+//! Draws a timeout as a bar that burns down like a fuse on the waiting node's row. Either each heartbeat
+//! restarts the timeout, or a probe starts it and the reply cancels it.
 
 use lightcone_engine::base::{Duration, EventId, NodeId, TrueTime};
 use lightcone_engine::sim::EventKind;
@@ -19,14 +20,15 @@ pub(super) fn has_timeout(input: &Input<'_>, node: NodeId) -> bool {
     timeline::by_node(input, "timeout").is_ok_and(|all| all.iter().any(|(own, _)| *own == node))
 }
 
-/// Whether a node with a timeout sends a probe. Such a node ignores heartbeats.
+/// Returns whether `event` is a probe sent by a node with a timeout. Such a node ignores heartbeats.
 pub(super) fn is_probe(input: &Input<'_>, event: EventId) -> bool {
     input.trace().kind(event) == EventKind::Send
         && is_named(input, "probe", event)
         && has_timeout(input, input.trace().node(event))
 }
 
-/// Draws the fuse of each `timeout NODE`, and returns the handle at the first one's tip.
+/// Draws the timeout bars for each `timeout NODE` option, and returns the drag handle of the first adjustable
+/// one.
 pub(super) fn draw(pen: &mut Pen, rows: &Rows<'_>) -> Result<Option<Handle>, String> {
     let mut handle = None;
     for (node, name) in timeline::by_node(rows.input, "timeout")? {
@@ -60,7 +62,8 @@ fn draw_fuse(pen: &mut Pen, rows: &Rows<'_>, node: NodeId, name: &str) -> Result
     }))
 }
 
-/// When each wait began, and when it was put out, if that was in time.
+/// Returns the start of each of a node's waits, with the time at which it ended if that was before the
+/// timeout.
 fn waits(rows: &Rows<'_>, node: NodeId, length: Duration) -> Vec<(TrueTime, Option<TrueTime>)> {
     let (input, trace) = (rows.input, rows.input.trace());
     let own =
@@ -77,7 +80,7 @@ fn waits(rows: &Rows<'_>, node: NodeId, length: Duration) -> Vec<(TrueTime, Opti
             lit = lit.or(Some(at));
         } else if let Some(from) = lit.filter(|_| is_answer && trace.kind(event) == EventKind::Receive) {
             let is_in_time = at < from + length;
-            // A suspicion ends with the next sign of life, but a takeover is final.
+            // A suspicion ends with the next heartbeat or reply, but a takeover is final.
             if is_in_time || rows.roles.is_shared {
                 all.push((from, is_in_time.then_some(at)));
                 lit = (!probes).then_some(at);
@@ -92,14 +95,17 @@ fn height(track: Rect) -> f64 {
     (track.height * 0.45).max(16.0)
 }
 
-/// How far a node's fuse reaches into its track, if it lies on the lower edge. It does where the track has a holder's words.
+/// Returns the height in pixels that a node's timeout bar covers at the bottom of its row, or `None` if the
+/// bar is absent or centred.
+///
+/// The bar moves to the bottom if the node holds the role from the start, because the row then has a label.
 pub(super) fn overlap(rows: &Rows<'_>, node: NodeId) -> Option<f64> {
     let is_holder =
         rows.roles.tenures.iter().any(|tenure| tenure.node == node && tenure.from == TrueTime::ZERO);
     Some(height(rows.track(node)?) / 2.0 + 2.0).filter(|_| is_holder && has_timeout(rows.input, node))
 }
 
-/// Returns its tip.
+/// Draws one timeout bar and returns its end point, or `None` if it is not visible.
 fn draw_bar(
     pen: &mut Pen,
     rows: &Rows<'_>,
@@ -113,7 +119,7 @@ fn draw_bar(
     let y = overlap(rows, node).map_or(track.middle().y, |overlap| track.bottom() - overlap + height / 2.0);
     let bar = |to| Rect::new(time.x(lit), y - height / 2.0, time.x(to).min(time.right) - time.x(lit), height);
     let (whole, burnt) = (bar(due), bar(put_out.unwrap_or(time.now.min(due))));
-    // A fuse that the picture's edge cuts off would seem about to run out.
+    // A timeout bar cut off by the picture's edge would appear about to expire.
     if put_out.is_some() || time.x(due) > time.right {
         pen.class("fuse-in-time");
         pen.pale(burnt, height / 2.0, TONE);

@@ -1,13 +1,14 @@
-//! An arrow that passes behind a row's words.
+//! Draws arrows that pass behind the text on a row.
 
 use crate::instruments::Rect;
 use crate::instruments::pen::Pen;
 use crate::shape::{Point, Style};
 
-/// An arrow's start and tip.
+/// The start and end points of an arrow.
 pub(super) type Line = (Point, Point);
 
-/// An arrow with a gap at each of these texts, unless it ends there.
+/// Draws an arrow with a gap wherever it passes through one of the boxes in `texts`, except a box in which it
+/// ends.
 pub(super) fn arrow(pen: &mut Pen, (mut from, to): Line, texts: &[Rect], style: Style) {
     let mut done = 0.0;
     let line = (from, to);

@@ -1,4 +1,5 @@
-//! What else stands on and between the rows: clients' calls, states that name a holder, partitions, and the last breach.
+//! Draws the other elements on and between the rows: client calls, states that name a role holder, partitions
+//! and the latest claim violation.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Note, NoteKind, SpanKind};
@@ -10,7 +11,7 @@ use crate::instruments::{Rect, timeline};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::{Colour, Tone};
 
-/// Returns the places that labels must keep clear of.
+/// Draws the client calls and the states that name a role holder. Returns the areas that labels must avoid.
 pub(super) fn draw(pen: &mut Pen, rows: &Rows<'_>) -> Vec<Rect> {
     let (trace, mut taken) = (rows.input.trace(), Vec::new());
     for note in trace.notes().filter(|note| rows.tone(note.node).is_none()) {
@@ -27,7 +28,7 @@ pub(super) fn draw(pen: &mut Pen, rows: &Rows<'_>) -> Vec<Rect> {
     taken
 }
 
-/// A bar from a call to its answer, with its words inside or else beside it.
+/// Draws a bar from a call to its reply, with the label inside it or else beside it.
 fn call(pen: &mut Pen, rows: &Rows<'_>, note: &Note<'_>, area: Rect, taken: &mut Vec<Rect>) {
     let has_keys = timeline::list(rows.input, "kept").len() > 1;
     let value = |number| if has_keys { format!("{} = {number}", note.words) } else { format!("{number}") };
@@ -64,7 +65,8 @@ fn call(pen: &mut Pen, rows: &Rows<'_>, note: &Note<'_>, area: Rect, taken: &mut
     }
 }
 
-/// A wall between each two neighbouring rows that a partition parts. Returns the walls.
+/// Draws a barrier between each pair of adjacent rows that a partition separates, and returns the barriers'
+/// rectangles.
 pub(super) fn partitions(pen: &mut Pen, rows: &Rows<'_>) -> Vec<Rect> {
     let mut walls = Vec::new();
     pen.class("partition");
@@ -73,7 +75,7 @@ pub(super) fn partitions(pen: &mut Pen, rows: &Rows<'_>) -> Vec<Rect> {
         for (place, pair) in rows.tracks.windows(2).enumerate() {
             let is_parted = span.nodes.contains(&pair[0].0) != span.nodes.contains(&pair[1].0);
             let Some(gap) = rows.gap(place).filter(|_| is_parted) else { continue };
-            // The middle of a wide gap is for the length of an overlap.
+            // The middle of a wide gap is reserved for the overlap's duration.
             let lift = if rows.roles.has_figure { (gap.height / 2.0).min(14.0) } else { gap.height / 2.0 };
             let wall = Rect::new(left, gap.bottom() - lift - 6.0, right - left, 12.0);
             pen.rect(wall, 3.0, Style::fill(Tone::Panel).edged(Tone::Lost, 1.2));
@@ -84,7 +86,8 @@ pub(super) fn partitions(pen: &mut Pen, rows: &Rows<'_>) -> Vec<Rect> {
     walls
 }
 
-/// Names a wall at its start, or else behind the crosses that lie there. Returns the name's place.
+/// Labels a partition barrier at its start, or after any lost-message crosses there. Returns the label's box
+/// if it fits.
 pub(super) fn name_wall(pen: &mut Pen, rows: &Rows<'_>, wall: Rect, crosses: &[Rect]) -> Option<Rect> {
     let text = say!("span.partition");
     let size = Font::Reply.extent(text);
@@ -99,7 +102,8 @@ pub(super) fn name_wall(pen: &mut Pen, rows: &Rows<'_>, wall: Rect, crosses: &[R
     places.find(is_free).map(|area| pen.chip(area.middle(), text, Font::Reply, Tone::Lost))
 }
 
-/// The last event in sight that breaks a claim or that the step rings.
+/// Marks the last visible event that the lesson step highlights, or else that violates a claim. Returns the
+/// box of its label.
 pub(super) fn breach(pen: &mut Pen, rows: &Rows<'_>) -> Option<Rect> {
     let (input, trace) = (rows.input, rows.input.trace());
     let place = |event| rows.span(trace.node(event), trace.at(event), Some(trace.at(event)));
@@ -122,7 +126,8 @@ pub(super) fn breach(pen: &mut Pen, rows: &Rows<'_>) -> Option<Rect> {
     } else {
         pen.circle(at, 10.0, Style::line(last.tone, 2.5));
     }
-    // In a small picture the words would displace the labels, and a store's row shows the harm.
+    // In a small picture, the text would displace the message labels, and the store's row already shows the
+    // failure.
     if (input.is_narrow() || track.height < 48.0) && last.is_failure() && !rows.roles.stores.is_empty() {
         return None;
     }

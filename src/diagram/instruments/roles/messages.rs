@@ -1,4 +1,4 @@
-//! The messages and events that the settings name: arrows from row to row, and their labels.
+//! Draws the messages and events named in the settings, as labelled arrows between rows and dots on them.
 
 use lightcone_engine::base::{Duration, EventId, MessageId, Sort};
 use lightcone_engine::sim::{EventKind, MessageState, Trace};
@@ -17,24 +17,26 @@ use crate::source::flight_time;
 use crate::theme::{Colour, Tone};
 use crate::words::{self, rough};
 
-/// Only the newest so many named events are drawn.
+/// Maximum number of events drawn. The newest are kept.
 const MAX_SHOWN: usize = 60;
-/// The least side of a target, in pixels.
+/// Minimum side length of a tap target, in pixels.
 const TOUCH: f64 = 24.0;
-/// Where on its arrow a grip may stand, the best place first.
+/// Candidate positions for a drag handle, as fractions of its arrow's length, best first.
 const GRIPS: [f64; 3] = [0.6, 0.45, 0.3];
-/// What it costs a message's label to lie on a row, and what its leader may cost with that.
+/// Placement penalty for a message label that overlaps a row. `MAX_LEADER` is the maximum total cost of a
+/// position that needs a leader line.
 const ON_ROW: f64 = 50.0;
 const MAX_LEADER: f64 = 70.0;
 
-/// Whether an option lists the first words of an event's label.
+/// Returns whether an event's label starts with one of the phrases listed in `option`.
 pub(super) fn is_named(input: &Input<'_>, option: &str, event: EventId) -> bool {
     let rests = timeline::list(input, option).into_iter();
     let mut rests = rests.filter_map(|word| input.trace().label_word(event).strip_prefix(word));
     rests.any(|rest| rest.is_empty() || rest.starts_with([' ', ',']))
 }
 
-/// Returns the labels, the grips first, and adds the areas that they must avoid to `taken`.
+/// Draws the arrows and returns their unplaced labels, drag handles first. Adds the areas that labels must
+/// avoid to `taken`.
 pub(super) fn draw_arrows(
     pen: &mut Pen,
     rows: &Rows<'_>,
@@ -61,23 +63,24 @@ pub(super) fn draw_arrows(
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Form {
     Grip,
-    /// A sign of life, which restarts a fuse.
+    /// A heartbeat, which restarts a timeout.
     Heart,
     Chip,
 }
 
-/// The text of a message or an event, before it has a place.
+/// The label of a message or event that has not been positioned yet.
 pub(super) struct Label {
     text: String,
     tone: Tone,
-    /// The line along which it may stand.
+    /// The line along which the label may be placed.
     line: Line,
     message: Option<MessageId>,
     form: Form,
     is_lost: bool,
 }
 
-/// A message's line from the edge of one track to that of the other. A lost one ends at a wall, or else in the last gap.
+/// Returns a message's line from the edge of the sender's row to the edge of the receiver's. A lost message
+/// ends at a partition barrier, or else in the gap before the receiver.
 fn flight(rows: &Rows<'_>, message: MessageId, walls: &[Rect]) -> Option<Flight> {
     let (time, trace) = (&rows.time, rows.input.trace());
     let Flight { from, to, state } = time.flight(rows.input, message)?;
@@ -106,7 +109,8 @@ fn flight(rows: &Rows<'_>, message: MessageId, walls: &[Rect]) -> Option<Flight>
     Some(Flight { from, to, state })
 }
 
-/// How long a lost message would have taken, in nanoseconds: as long as one of the same broadcast, if that has arrived.
+/// Estimates the latency that a lost message would have had, in nanoseconds. Prefers the latency of a
+/// delivered message from the same broadcast.
 fn expected_flight(trace: &Trace, message: MessageId) -> f64 {
     let sibling = |other| {
         let (own, sent) = (trace.sent(message)?, trace.sent(other)?);
@@ -118,7 +122,7 @@ fn expected_flight(trace: &Trace, message: MessageId) -> f64 {
     near.or_else(|| flight_time(trace, message)).unwrap_or(0.0)
 }
 
-/// Draws a message's arrow, or an event's dot.
+/// Draws a message's arrow or an event's dot, and returns its unplaced label.
 fn mark(
     pen: &mut Pen,
     rows: &Rows<'_>,
@@ -130,7 +134,7 @@ fn mark(
     let (node, text) = (trace.node(event), trace.spoken_label(event));
     let Some(message) = trace.message(event).filter(|_| trace.kind(event) == EventKind::Send) else {
         let track = rows.span(node, trace.at(event), Some(trace.at(event)))?;
-        // The middle of a holder's bar has its words.
+        // The middle of a role holder's bar is taken by its label.
         let is_holder = rows.tone(node).is_some() && !rows.roles.is_shared;
         let (y, down) = if is_holder { (track.bottom() - 6.0, 17.0) } else { (track.middle().y, -17.0) };
         let at = Point::new(track.x, y);
@@ -178,7 +182,8 @@ fn mark(
     })
 }
 
-/// A refused message glances off its receiver. Returns the area of its label, or else of its tip.
+/// Draws a rejected message bouncing off its receiver. Returns the area of its label, or of its tip if it has
+/// no label.
 fn bounce(pen: &mut Pen, input: &Input<'_>, (from, to): (Point, Point), tone: Tone) -> Rect {
     let rise = (from.y - to.y) * 0.45;
     let end = to.moved(rise.abs(), rise);
@@ -205,12 +210,12 @@ fn heart(pen: &mut Pen, at: Point, size: f64, tone: Tone) -> Rect {
 }
 
 impl Label {
-    /// The box of the cross at which its message was lost.
+    /// Returns the box of the cross that marks the message as lost, if it was.
     pub(super) fn cross(&self) -> Option<Rect> {
         self.is_lost.then(|| Rect::around(self.line.1, (TOUCH, TOUCH)))
     }
 
-    /// Draws it, and adds the handle that delays its message or the target that loses it.
+    /// Draws the label, and adds the handle that delays its message or the tap target that drops it.
     pub(super) fn draw(
         &self,
         pen: &mut Pen,
@@ -226,7 +231,7 @@ impl Label {
                     (self.field(pen, rows, taken), GRIPS.map(|share| from.toward(to, share)));
                 let wish = Wish { size, arrows: &[Hit::Message(message, 0)], ..Wish::default() };
                 let at = self.place(pen, (rows, &field), &wish, &places, taken, FLAW).unwrap_or(places[0]);
-                // It moves as the nearest point of its arrow does.
+                // The handle moves with the nearest point of its arrow.
                 let away = |share: &f64| from.toward(to, *share).distance(at);
                 let share = GRIPS.into_iter().min_by(|a, b| away(a).total_cmp(&away(b))).unwrap_or(GRIPS[0]);
                 let area = rows.grip(pen, at, &self.text);
@@ -267,7 +272,7 @@ impl Label {
         ));
     }
 
-    /// What it must keep off. A message's label belongs between the rows.
+    /// Returns the obstacles for this label. A message's label is penalised for overlapping a row.
     fn field(&self, pen: &Pen, rows: &Rows<'_>, taken: &[Rect]) -> Field {
         let mut field = pen.field();
         taken.iter().for_each(|area| field.fill(area.grown(-1.0, -1.0)));
@@ -277,8 +282,8 @@ impl Label {
         field
     }
 
-    /// The best of these places or of those beside its arrow, if it is clean; else one with a leader that costs less than
-    /// `limit`, which is drawn.
+    /// Chooses the label's position from the given candidates and those beside its arrow. If none is clear,
+    /// tries a more distant position that costs less than `limit`, and draws its leader line.
     fn place(
         &self,
         pen: &mut Pen,
@@ -302,7 +307,7 @@ impl Label {
         near.filter(|near| near.1 < DOUBT).map(|near| near.0).or_else(led).or(near.map(|near| near.0))
     }
 
-    /// Draws it with this text, if that finds a place.
+    /// Draws the label as a chip with `text`. Returns its tap area, or `None` if it does not fit.
     fn draw_chip(
         &self,
         pen: &mut Pen,
@@ -317,7 +322,7 @@ impl Label {
             None => Font::Tag,
         };
         let (size, (from, to)) = (font.extent(text), self.line);
-        // Beside a steep arrow a label covers none of it.
+        // A label beside a steep arrow covers none of it.
         let is_steep = self.message.is_some() && to.x - from.x < size.0.min((to.y - from.y).abs()) * 0.4;
         let sides = match font {
             Font::Reply if is_steep => [1.0, -1.0, 0.0],
@@ -346,12 +351,13 @@ impl Label {
     }
 }
 
-/// The handle of a message whose grip stands at `share` of its arrow, and so moves by that share of a delay.
+/// Returns the drag handle that delays a message. The handle is at fraction `share` of the arrow, so it moves
+/// by that fraction of the delay.
 fn delay(rows: &Rows<'_>, message: MessageId, area: Rect, share: f64, end: f64) -> Handle {
     let (time, trace) = (&rows.time, rows.input.trace());
     let fate = trace.fate(message);
     let held = fate.iter().filter(|it| it.fault == "hand").map(|it| it.size).sum::<u64>();
-    // Where the axis grows, the arrival can be dragged half a picture beyond the present.
+    // If the axis can grow, the arrival can be dragged half a picture beyond the current time.
     let is_fixed = rows.input.view.is_brief && rows.input.view.window.is_some();
     let beyond = if is_fixed { -24.0 } else { (time.right - time.left) / 2.0 };
     let room = (time.right - end + beyond).max(0.0) / time.width(Duration(STEP as u64));

@@ -1,4 +1,5 @@
-//! Reads the instrument's settings, the spans of the role from the trace's notes, and their overlaps.
+//! Parses the settings of the `roles` instrument, and finds the intervals in which nodes hold the role and
+//! where these overlap.
 
 use lightcone_engine::base::{Duration, NodeId, Sort, TrueTime};
 use lightcone_engine::sim::{Note, Trace};
@@ -6,14 +7,14 @@ use lightcone_words::say;
 
 use crate::instruments::{DialState, Input, timeline};
 
-/// A span in which a node holds the role, up to the present at most.
+/// An interval in which a node holds the role, ending at the current time at the latest.
 pub(super) struct Tenure {
     pub(super) node: NodeId,
     pub(super) from: TrueTime,
     pub(super) to: TrueTime,
-    /// Its term or token.
+    /// The election term or fencing token of the tenure, if any.
     pub(super) number: Option<u32>,
-    /// The note's words: `leads term 2`.
+    /// The text of the trace note, such as `leads term 2`.
     pub(super) says: String,
 }
 
@@ -23,28 +24,29 @@ impl Tenure {
     }
 }
 
-/// The role up to the present.
+/// The history of a role, such as leadership, up to the current time, with the instrument's settings.
 pub(super) struct Roles<'a> {
-    /// Whether it is a state that several nodes may be in at once, without harm.
+    /// Whether several nodes may safely hold the role at once.
     pub(super) is_shared: bool,
-    /// The nodes that may hold it, each with a colour.
+    /// The nodes that may hold the role. Each gets its own colour.
     pub(super) holders: Vec<NodeId>,
-    /// The nodes whose rows show what they store.
+    /// The nodes whose rows show their stored values.
     pub(super) stores: Vec<NodeId>,
-    /// Whether the length of the overlaps is written large.
+    /// Whether the total duration of the overlaps is shown as a large number.
     pub(super) has_figure: bool,
-    /// The dial whose last choice raises the fence at a holder's first access.
+    /// The dial that selects when the store raises its fencing token. Its last choice means at a holder's
+    /// first access.
     pub(super) raise: Option<(&'a str, DialState)>,
-    /// The node whose row shows a heartbeat thread and a worker.
+    /// The node whose row is split into a heartbeat thread and a worker thread, if any.
     pub(super) threads: Option<NodeId>,
     pub(super) tenures: Vec<Tenure>,
-    /// The spans in which two nodes or more hold it.
+    /// The intervals in which two or more nodes hold the role.
     pub(super) overlaps: Vec<(TrueTime, TrueTime)>,
-    /// The dial that sets the length of a pause.
+    /// The name and state of the dial that sets the length of a pause.
     pub(super) pause: Option<(&'a str, DialState)>,
-    /// The dial that moves the end of a node's last span.
+    /// A node, with the name and state of the dial that moves the end of its last tenure.
     pub(super) end: Option<(NodeId, &'a str, DialState)>,
-    /// How far that end moves over the dial's whole range.
+    /// The time by which the tenure's end moves over the whole range of the `end` dial.
     pub(super) reach: Duration,
 }
 
@@ -102,20 +104,21 @@ impl<'a> Roles<'a> {
         })
     }
 
-    /// The length of all overlaps.
+    /// Returns the total time for which several nodes held the role at once.
     pub(super) fn overlap(&self) -> Duration {
         Duration(self.overlaps.iter().map(|&(from, to)| to.since(from).0).sum())
     }
 }
 
-/// The spans in which two nodes that are `rivals` hold the role.
+/// Returns the merged intervals in which two nodes hold the role at once, counting only pairs for which
+/// `rivals` returns `true`.
 pub(super) fn overlaps(
     tenures: &[Tenure],
     rivals: &dyn Fn(NodeId, NodeId) -> bool,
 ) -> Vec<(TrueTime, TrueTime)> {
     let mut shared = Vec::new();
     for (place, one) in tenures.iter().enumerate() {
-        // Notes are in the order in which they began.
+        // The tenures are sorted by start time.
         let later = tenures[place + 1..].iter().take_while(|other| other.from < one.to);
         shared.extend(
             later.filter(|other| rivals(one.node, other.node)).map(|it| (it.from, it.to.min(one.to))),

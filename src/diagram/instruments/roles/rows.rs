@@ -1,4 +1,4 @@
-//! The layout of the rows, with their names, empty tracks, outages and cards.
+//! Lays out the rows of the `roles` instrument, and draws their names, backgrounds, outages and cards.
 
 use lightcone_engine::base::{NodeId, TrueTime};
 use lightcone_engine::sim::{SpanKind, Widget};
@@ -14,15 +14,15 @@ use crate::theme::{Colour, Tone};
 
 /// The width of a card, in pixels.
 const CARD: f64 = 130.0;
-/// Only so many lanes get a row.
+/// Maximum number of lanes that get a row.
 const MAX_ROWS: usize = 7;
 
-/// The layout of the rows.
+/// The row layout of the `roles` instrument.
 pub(super) struct Rows<'a> {
     pub(super) input: &'a Input<'a>,
     pub(super) roles: &'a Roles<'a>,
     pub(super) time: Timeline,
-    /// Each node's track, from the top.
+    /// Each node with the rectangle of its row, from top to bottom.
     pub(super) tracks: Vec<(NodeId, Rect)>,
 }
 
@@ -31,7 +31,7 @@ impl<'a> Rows<'a> {
         let (width, height) = (input.view.width, input.view.height);
         let mut nodes = input.seated();
         nodes.truncate(MAX_ROWS);
-        // A node that has held the role has a row, also without a lane.
+        // A node that has held the role gets a row even if it has no lane.
         for node in roles.tenures.iter().map(|tenure| tenure.node) {
             if !nodes.contains(&node) && !input.absent.iter().any(|id| id == input.trace().name(node)) {
                 nodes.push(node);
@@ -46,7 +46,7 @@ impl<'a> Rows<'a> {
             false if roles.holders.contains(node) => 1.0,
             false => 0.7,
         };
-        // The gap below the first holder has room for the length of an overlap.
+        // The gap below the first holder is wider, to fit the overlap's duration.
         let first = nodes.iter().find(|node| roles.holders.contains(node));
         let wide = first.filter(|_| roles.has_figure);
         let gap = |node: &NodeId| if Some(node) == wide { 2.6 } else { 1.3 };
@@ -71,25 +71,25 @@ impl<'a> Rows<'a> {
         self.place(node).map(|place| self.tracks[place].1)
     }
 
-    /// The part of a node's track that a span of time takes, if it is in sight.
+    /// Returns the part of a node's row that a time interval covers, or `None` if it is not visible.
     pub(super) fn span(&self, node: NodeId, from: TrueTime, to: Option<TrueTime>) -> Option<Rect> {
         let (left, right) = self.time.extent(from, to)?;
         Some(Rect { x: left, width: (right - left).max(0.0), ..self.track(node)? })
     }
 
-    /// The gap below the row at a place.
+    /// Returns the gap between the row with the given index and the next row.
     pub(super) fn gap(&self, place: usize) -> Option<Rect> {
         let (above, below) = (self.tracks.get(place)?.1, self.tracks.get(place + 1)?.1);
         Some(Rect::new(above.x, above.bottom(), above.width, below.y - above.bottom()))
     }
 
-    /// The colour of a node that may hold the role.
+    /// Returns a node's colour, or `None` if the node cannot hold the role.
     pub(super) fn tone(&self, node: NodeId) -> Option<Tone> {
         let place = self.roles.holders.iter().position(|own| *own == node)?;
         Some(Tone::conversation(place as u32 + 1))
     }
 
-    /// A grip that stays inside the picture.
+    /// Draws a labelled drag handle, kept inside the picture, and returns its box.
     pub(super) fn grip(&self, pen: &mut Pen, at: Point, text: &str) -> Rect {
         pen.grip(Point::new(at.x, at.y.min(self.input.view.height - 16.0)), &format!("↔ {text}"))
     }
@@ -127,7 +127,7 @@ impl<'a> Rows<'a> {
         }
     }
 
-    /// Darkens the track where the node has crashed, or is in a state that `down` names.
+    /// Darkens a node's row while the node is down or in a state named by the option `down`.
     pub(super) fn draw_outages(&self, pen: &mut Pen, node: NodeId) {
         let (trace, words) = (self.input.trace(), timeline::list(self.input, "down"));
         let notes = trace.notes().filter(|note| note.node == node && words.contains(&note.words));
@@ -145,7 +145,7 @@ impl<'a> Rows<'a> {
         }
     }
 
-    /// The first row that `cards` names and the node has.
+    /// Draws the value of the first card row that the option `cards` names and the node has.
     fn draw_card(&self, pen: &mut Pen, node: NodeId, track: Rect) -> Option<()> {
         let mut labels = timeline::list(self.input, "cards").into_iter().filter(|_| !self.input.is_narrow());
         let (label, widget) = labels.find_map(|label| Some((label, self.input.row(node, label)?)))?;
@@ -163,7 +163,8 @@ impl<'a> Rows<'a> {
     }
 }
 
-/// Writes a text in the middle of an area, as large as fits. Returns whether any font does.
+/// Draws text centred in `area`, in the largest font that fits, up to `largest`. Returns `false` if no font
+/// fits.
 pub(super) fn inscribe(pen: &mut Pen, area: Rect, text: &str, largest: Font, tone: Tone) -> bool {
     let fits = |font: &Font| {
         font.size() <= largest.size().min(area.height - 1.0) && font.width(text) + 4.0 <= area.width

@@ -1,4 +1,5 @@
-//! The rows of stores: their values as bands, a file's blocks, and the fence around a value.
+//! Draws the rows of storage nodes: their values as bands, a file's blocks, and fencing tokens as walls
+//! around the value.
 
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
 use lightcone_engine::sim::{EventKind, SpanKind};
@@ -12,10 +13,10 @@ use crate::instruments::{Direction, Effect, Handle, Input, Rect, timeline};
 use crate::shape::{Font, Point, Style};
 use crate::theme::{Colour, Tone};
 
-/// The share of a track's height that a fence takes on each side.
+/// Thickness of each fence wall, as a fraction of the row's height.
 const WALL: f64 = 0.24;
 
-/// A number that a store has from an event on; without an event, the 0 with which it starts.
+/// A value that a store holds for an interval, with the event that set it. The initial value 0 has no event.
 struct Held {
     number: u32,
     event: Option<EventId>,
@@ -23,7 +24,8 @@ struct Held {
     to: TrueTime,
 }
 
-/// The numbers of a node's events that `replaces` accepts, given the number before.
+/// Returns a node's successive values, taken from the numbers in its event labels. `replaces` decides whether
+/// an event replaces the previous value.
 fn series(input: &Input<'_>, node: NodeId, replaces: &dyn Fn(EventId, u32) -> bool) -> Vec<Held> {
     let (trace, to, mut all) = (input.trace(), input.now(), Vec::new());
     let mut last = Held { number: 0, event: None, from: TrueTime::ZERO, to };
@@ -44,7 +46,7 @@ fn values(input: &Input<'_>, node: NodeId, label: &str) -> Vec<Held> {
     })
 }
 
-/// The highest token that has arrived, from the first one on.
+/// Returns the successive highest fencing tokens that a store has received, starting with the first token.
 fn fences(input: &Input<'_>, node: NodeId) -> Vec<Held> {
     let (trace, Some(word)) = (input.trace(), input.spec.option("fence")) else { return Vec::new() };
     let raises = |event, before| {
@@ -55,7 +57,7 @@ fn fences(input: &Input<'_>, node: NodeId) -> Vec<Held> {
     series(input, node, &raises).split_off(1)
 }
 
-/// The node whose message began an event's turn.
+/// Returns the sender of the message whose handler produced `event`.
 fn writer(input: &Input<'_>, event: EventId) -> Option<NodeId> {
     let trace = input.trace();
     let turn = std::iter::successors(Some(event), |later| trace.previous(*later));
@@ -63,7 +65,7 @@ fn writer(input: &Input<'_>, event: EventId) -> Option<NodeId> {
     Some(trace.sender(trace.message(first)?))
 }
 
-/// With several values, the last word of a label is the key.
+/// Formats a stored value. If there are several keys, the last word of `label` is shown as the key.
 fn value_text(input: &Input<'_>, label: &str, number: u32) -> String {
     match label.rsplit_once(' ').filter(|_| timeline::list(input, "kept").len() > 1) {
         Some((_, key)) => format!("{key} = {number}"),
@@ -75,7 +77,7 @@ fn first_damage(input: &Input<'_>, node: NodeId) -> Option<EventId> {
     input.trace().events().find(|&event| input.trace().node(event) == node && is_named(input, "lost", event))
 }
 
-/// What the stores' rows show, each with its span of time.
+/// Returns text descriptions of the stores' rows, each with its start and end time.
 pub(super) fn sentences(input: &Input<'_>, roles: &Roles<'_>) -> Vec<(String, TrueTime, TrueTime)> {
     let (trace, mut all) = (input.trace(), Vec::new());
     for &node in &roles.stores {
@@ -107,7 +109,7 @@ pub(super) fn draw(pen: &mut Pen, rows: &Rows<'_>) {
             for held in values(input, node, label) {
                 let to = crash.map_or(held.to, |crash| crash.min(held.to));
                 let Some(mut span) = rows.span(node, held.from, Some(to)) else { continue };
-                // The newest value can be read from its first instant.
+                // Widen the newest value, so that it is legible as soon as it appears.
                 if to == input.now() {
                     span.width = span.width.max((span.height * 0.45).min(rows.time.right - span.x));
                 }
@@ -135,7 +137,8 @@ pub(super) fn draw(pen: &mut Pen, rows: &Rows<'_>) {
     }
 }
 
-/// A brick wall on both sides of the value, in its holder's colour. The first token keeps nobody out, and has none.
+/// Draws each fencing token as a brick wall on both sides of the stored value, in the holder's colour. The
+/// first token excludes nobody, so it gets no wall.
 fn draw_fences(pen: &mut Pen, rows: &Rows<'_>, node: NodeId) {
     pen.class("fence");
     for fence in fences(rows.input, node) {
@@ -166,7 +169,8 @@ fn draw_fences(pen: &mut Pen, rows: &Rows<'_>, node: NodeId) {
     }
 }
 
-/// The handle where the second holder's fence begins. It moves between that holder's first two messages.
+/// Draws the drag handle at the start of the second role holder's fence. It moves between the arrivals of
+/// that holder's first two messages.
 pub(super) fn fence_handle(pen: &mut Pen, rows: &Rows<'_>) -> Option<Handle> {
     let (input, trace, store) = (rows.input, rows.input.trace(), *rows.roles.stores.first()?);
     let (name, dial) = rows.roles.raise.as_ref().filter(|(_, dial)| dial.is_movable)?;
@@ -191,7 +195,8 @@ pub(super) fn fence_handle(pen: &mut Pen, rows: &Rows<'_>) -> Option<Handle> {
     })
 }
 
-/// A block for each write, in its writer's colour. A damaged one is broken in two, and the file is red from there on.
+/// Draws a block for each write, in its writer's colour. A corrupted block is drawn broken in two, and the
+/// file is red from there on.
 fn draw_blocks(pen: &mut Pen, rows: &Rows<'_>, node: NodeId) {
     let (input, trace) = (rows.input, rows.input.trace());
     if let Some(area) = first_damage(input, node).and_then(|event| rows.span(node, trace.at(event), None)) {

@@ -1,4 +1,5 @@
-//! A bar for each span of the role, the hatched overlap with its length, and pauses.
+//! Draws a bar for each interval in which a node holds the role, the hatched overlaps with their duration,
+//! and pauses.
 
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Note, Span, SpanKind};
@@ -14,13 +15,14 @@ use crate::stage::icons;
 use crate::theme::{Colour, Tone};
 use crate::words::rough;
 
-/// The share of a track's height that a pause takes.
+/// Height of a pause's bar, as a fraction of the row's height.
 const PAUSE: f64 = 0.42;
-/// The radius of a pause's knob, in pixels.
+/// Radius of the drag handle at the end of a pause, in pixels.
 const KNOB: f64 = 17.0;
 
 impl Rows<'_> {
-    /// Hatches each gap while a node above and one below hold the role. Where a store shows the harm, the length is left out.
+    /// Hatches the gap between two rows while nodes on both sides hold the role. Also shows the overlap's
+    /// duration, unless a store's row shows the failure.
     pub(super) fn draw_overlaps(&self, pen: &mut Pen) {
         let mut largest: Option<Rect> = None;
         for (place, pair) in self.tracks.windows(2).enumerate() {
@@ -47,7 +49,8 @@ impl Rows<'_> {
         }
     }
 
-    /// The length, between two arrows if the overlap has room for it, and else beside it.
+    /// Draws the overlap's duration, between two arrows if it fits inside the overlap and otherwise beside
+    /// it.
     fn figure(&self, pen: &mut Pen, gap: Rect) {
         let is_whole = self.roles.overlaps.len() == 1;
         let value = rough(self.roles.overlap());
@@ -118,7 +121,8 @@ impl Rows<'_> {
         }
     }
 
-    /// The part of a bar after the state that `granted` names has ended for its node.
+    /// Returns the part of a tenure's bar after the node's grant has expired. The option `granted` names the
+    /// state that represents the grant.
     fn expired(&self, tenure: &Tenure) -> Option<Rect> {
         let words = self.input.spec.option("granted")?;
         let is_grant = |note: &Note<'_>| {
@@ -170,7 +174,7 @@ impl Rows<'_> {
         );
     }
 
-    /// Draws the pauses, and the handles of the bars.
+    /// Draws the pauses and the drag handles of the tenure bars.
     pub(super) fn draw_grips(&self, pen: &mut Pen, instrument: &mut Instrument) {
         let mut handle = None;
         for &(node, _) in &self.tracks {
@@ -182,7 +186,8 @@ impl Rows<'_> {
         instrument.handles.extend(handle);
     }
 
-    /// A pause along the lower edge of its row. It gets a handle if the dial gives its length.
+    /// Draws a pause along the bottom of a node's row. Returns a drag handle if a dial controls the pause's
+    /// length.
     fn pause(&self, pen: &mut Pen, node: NodeId, pause: &Span, is_free: bool) -> Option<Handle> {
         let bar = self.span(node, pause.from, pause.to)?;
         let area = Rect::new(bar.x, bar.bottom() - bar.height * PAUSE, bar.width, bar.height * PAUSE);
@@ -192,7 +197,7 @@ impl Rows<'_> {
         let is_set = |value: u64| value == length.0 || pause.to.is_none() && value > length.0;
         let dial = self.roles.pause.as_ref();
         let dial = dial.filter(|(_, dial)| is_free && dial.is_movable && is_set(dial.value.unsigned_abs()));
-        // The knob keeps below the words of the bar above, and those of the pause keep off the knob.
+        // Keep the knob below the tenure's label, and the pause's label clear of the knob.
         let at =
             Point::new(area.right().min(self.input.view.width - 19.0), area.middle().y.max(area.y + KNOB));
         let room = Rect { width: if dial.is_some() { at.x - KNOB - area.x } else { area.width }, ..area };
@@ -201,7 +206,7 @@ impl Rows<'_> {
             inscribe(pen, room, &rough(length), Font::Title, Tone::Stage(Colour::White));
         }
         let (name, dial) = dial?;
-        // The end stays in sight, or the handle would be gone.
+        // Keep the end of the pause visible, or the handle would disappear.
         let least = (self.time.from.since(pause.from).0 as i64 + STEP).max(dial.range.0).min(dial.value);
         let most = (self.time.now.since(pause.from).0 as i64 + 10 * STEP).min(dial.range.1).max(dial.value);
         Some(Handle {
@@ -217,7 +222,7 @@ impl Rows<'_> {
         })
     }
 
-    /// The handle at the end of a node's last span, if a dial moves that end.
+    /// Draws the drag handle at the end of a node's last tenure, if a dial controls that end.
     fn end(&self, pen: &mut Pen, node: NodeId) -> Option<Handle> {
         let (_, name, dial) = self.roles.end.as_ref().filter(|it| it.0 == node && it.2.is_movable)?;
         let last = self.roles.tenures.iter().rfind(|it| it.node == node)?;

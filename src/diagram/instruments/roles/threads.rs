@@ -1,4 +1,5 @@
-//! A row that is split into two threads. The lower one is a worker, before which requests pile up while it is stuck.
+//! Draws a node's row split into two threads. The lower one is a worker, and requests pile up while it is
+//! stuck.
 
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::EventKind;
@@ -11,11 +12,12 @@ use crate::instruments::{Rect, timeline};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::Tone;
 
-/// The share of the row's height that the upper thread takes.
+/// Height of the upper thread, as a fraction of the row's height.
 const UPPER: f64 = 0.34;
 
 impl Rows<'_> {
-    /// The worker's part of a piece of a node's track; all of it, if the node has no threads.
+    /// Returns the part of `area` that belongs to a node's worker thread, or all of it if the node's row is
+    /// not split.
     pub(super) fn worker_part(&self, node: NodeId, area: Rect) -> Rect {
         let is_split = self.roles.threads == Some(node);
         let above = if is_split { area.height * UPPER } else { 0.0 };
@@ -46,7 +48,7 @@ impl Rows<'_> {
         Some(())
     }
 
-    /// A box for each request that has reached the stuck worker, in its sender's colour.
+    /// Draws a box for each request that has reached the stuck worker, in its sender's colour.
     pub(super) fn draw_queue(&self, pen: &mut Pen) -> Option<()> {
         let (trace, node) = (self.input.trace(), self.roles.threads?);
         let states = timeline::list(self.input, "down");
