@@ -5,30 +5,30 @@ use crate::library::Code;
 use crate::program::Program;
 use crate::types::{Name, Ty};
 
-/// A function of the text, and what its body uses.
+/// A summary of one function: its signature, and the functions and fields that its body uses.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Outlined {
-    /// Its path, as [`Program::call`] takes it.
+    /// The function's path, in the form that [`Program::call`] accepts.
     pub path: String,
-    /// The last part of its path.
+    /// The function's name: the last segment of its path.
     pub name: String,
-    /// Where its name stands.
+    /// Source position of the function's name.
     pub at: Spot,
-    /// The types of its parameters, `self` included: `&mut Node`.
+    /// The parameter types as text, such as `&mut Node`, including that of `self`.
     pub params: Vec<String>,
-    /// Whether it returns something other than `()`.
+    /// Whether the function returns something other than `()`.
     pub returns: bool,
-    /// The functions that it calls or passes on, as indices into the outline.
+    /// The functions that this one calls or uses as values, as indices into the program's outline.
     pub calls: Vec<usize>,
-    /// Whether its own body has an assertion or a `panic!`.
+    /// Whether the function's own body contains an assertion or a `panic!`.
     pub asserts: bool,
-    /// The fields of structs that its own body names: `Net::now`.
+    /// The struct fields used in the function's own body, such as `Net::now`.
     pub fields: Vec<String>,
 }
 
 impl Program {
-    /// All functions except those that only tests see.
+    /// Returns a summary of every function in the program, except test-only functions.
     #[must_use]
     pub fn outline(&self) -> Vec<Outlined> {
         let mut all = vec![Outlined::default(); self.functions.len()];

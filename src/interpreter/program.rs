@@ -1,4 +1,4 @@
-//! A text that was read, ready to be called.
+//! A compiled program and the API for calling its functions.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -15,7 +15,7 @@ use crate::shape::Shape;
 use crate::types::Ty;
 use crate::value::{Place, Value};
 
-/// The learner's program.
+/// A learner's program, parsed, type-checked and ready to run.
 ///
 /// ```
 /// use lightcone_interpreter::{Program, Value};
@@ -34,55 +34,56 @@ use crate::value::{Place, Value};
 pub struct Program {
     pub(crate) functions: Vec<Function>,
     pub(crate) lambdas: Vec<Lambda>,
-    /// The types that the code names by number.
+    /// The table of types that the IR refers to by index.
     pub(crate) types: Vec<Ty>,
-    /// Constants that are borrowed. The first is the empty slice.
+    /// Constants that the program borrows. The first is always the empty slice.
     pub(crate) statics: Vec<Value>,
-    /// Texts with values in them, which the code names by number.
+    /// The parsed format strings, which the IR refers to by index.
     pub(crate) templates: Vec<Vec<Piece>>,
-    /// All that are marked.
+    /// All code regions that are instrumented for coverage.
     pub(crate) regions: BTreeSet<Region>,
     pub(crate) world: Declarations,
     pub(crate) ledger: RefCell<Ledger>,
-    /// The output of the last call.
+    /// The output printed by the most recent call.
     pub(crate) printed: RefCell<String>,
 }
 
 /// The result of [`Program::call_traced`].
 #[derive(Debug)]
 pub struct Traced<'p> {
-    /// What the function returned, or why it stopped.
+    /// The function's return value, or the error that stopped it.
     pub done: Result<Value, Diagnostic>,
-    /// How many steps it took.
+    /// Number of interpreter steps that the call took.
     pub steps: u32,
-    /// The lines that it printed.
+    /// The lines that the call printed.
     pub printed: Vec<String>,
-    /// The name and the place of each recorded call.
+    /// The callee's name and the call site of each recorded call.
     pub calls: Vec<(&'p str, Spot)>,
-    /// The regions that it entered, if the program is that of a [`crate::Recorder`].
+    /// The coverage regions that the call entered. Empty unless the program belongs to a [`crate::Recorder`].
     pub entered: Vec<Region>,
 }
 
 impl Program {
-    /// Reads a text.
+    /// Parses and type-checks source code.
     ///
     /// # Errors
-    /// The first mistake: what `rustc` refuses as well, or what is not known here. Its help also names all else that the text
-    /// uses and that is not known here.
+    /// Returns the first error: either code that `rustc` also rejects, or an unsupported feature. Its help
+    /// text lists the other unsupported features that the source uses.
     pub fn read(text: &str) -> Result<Self, Diagnostic> {
         crate::check::read(text, false)
     }
 
-    /// Calls a function by its name, as `Lamport::tick`; `on` is what stands before the point.
+    /// Calls a function by its path, such as `Lamport::tick`. `on` is the receiver of a method.
     ///
-    /// An argument for a parameter that is a reference is given as a plain value, and has afterwards what the function
-    /// made of it.
+    /// For a reference parameter, pass the plain value. Afterwards it reflects any changes that the function
+    /// made.
     ///
     /// # Errors
-    /// Where the compiled program would panic, or when a limit is reached. `on` is then as it was left.
+    /// Fails where compiled Rust would panic, or when a limit is reached. `on` keeps the changes made until
+    /// then.
     ///
     /// # Panics
-    /// If there is no such function, or `on` or `args` do not fit it: see [`Program::demand`].
+    /// If the function does not exist, or `on` or `args` do not match its signature. See [`Program::demand`].
     pub fn call(&self, name: &str, on: Option<&mut Value>, args: &mut [Value]) -> Result<Value, Diagnostic> {
         let signature = self.world.function(name).unwrap_or_else(|| panic!("{name} was not demanded"));
         let id = self.world.id(signature);
@@ -99,11 +100,13 @@ impl Program {
         done
     }
 
-    /// [`Program::call`] without its cache, so that the steps depend on the arguments alone. It records the calls from the first
-    /// `lines` of the text to functions below them. What stands before the point is the first of `args`.
+    /// Calls a function like [`Program::call`] but without the cache, so that the step count depends only on
+    /// the arguments. A method's receiver is the first element of `args`.
+    ///
+    /// Records every call from the first `lines` lines of the source to a function defined after them.
     ///
     /// # Panics
-    /// As [`Program::call`].
+    /// Under the same conditions as [`Program::call`].
     pub fn call_traced(&self, name: &str, args: &mut [Value], lines: u32) -> Traced<'_> {
         let signature = self.world.function(name).unwrap_or_else(|| panic!("{name} was not demanded"));
         let (mut machine, mut given) = (Machine::new(self, STEPS), args.iter_mut().collect::<Vec<_>>());
@@ -114,11 +117,14 @@ impl Program {
         Traced { done, steps, printed, calls: machine.traced, entered: machine.entered }
     }
 
-    /// Calls a function whose first parameter is a slice. If it fails: the line, and the last two different items of the slice
-    /// that it read since an assertion passed, the latest first.
+    /// Calls a function whose first parameter is a slice, and reports which elements it read just before
+    /// failing.
+    ///
+    /// Returns `None` if the call succeeds. Otherwise returns the line of the failure and the indices of the
+    /// last two distinct elements read since an assertion last passed, most recent first.
     ///
     /// # Panics
-    /// As [`Program::call`].
+    /// Under the same conditions as [`Program::call`].
     pub fn reads_before_failure(&self, name: &str, args: &mut [Value]) -> Option<(u32, [Option<u16>; 2])> {
         let signature = self.world.function(name).unwrap_or_else(|| panic!("{name} was not demanded"));
         let (mut machine, mut given) = (Machine::new(self, STEPS), args.iter_mut().collect::<Vec<_>>());
@@ -128,11 +134,11 @@ impl Program {
         Some((done.err()?.at.line, machine.last_read.get()))
     }
 
-    /// Calls a function whose first parameter is a slice of structs, and gives its reads of their fields, the latest first:
-    /// each as the field's place, and that of its part if only one was read.
+    /// Calls a function whose first parameter is a slice of structs, and returns the fields that it read,
+    /// most recent first. Each entry is a field index, with a subfield index if only one subfield was read.
     ///
     /// # Panics
-    /// As [`Program::call`].
+    /// Under the same conditions as [`Program::call`].
     #[doc(hidden)]
     pub fn fields_read(&self, name: &str, args: &mut [Value]) -> Vec<(u16, Option<u16>)> {
         let signature = self.world.function(name).unwrap_or_else(|| panic!("{name} was not demanded"));
@@ -143,7 +149,7 @@ impl Program {
         machine.field_reads.take().unwrap_or_default().take().into_iter().rev().collect()
     }
 
-    /// Takes the lines that the last call printed, also if it panicked. Long output is cut.
+    /// Takes the lines printed by the most recent call, even if it panicked. Long output is truncated.
     ///
     /// ```
     /// let program = lightcone_interpreter::Program::read(r#"fn f() { println!("{}", 1 + 1); }"#).unwrap();
@@ -155,17 +161,18 @@ impl Program {
         crate::machine::words::lines(&self.printed.take())
     }
 
-    /// Also gives how many steps it took.
+    /// Runs a function without consulting the cache. Returns its result and output, and the number of steps
+    /// taken.
     fn call_now(
         machine: &mut Machine<'_>,
         id: u32,
         params: &[Ty],
         given: &mut [&mut Value],
     ) -> (Answer, u32) {
-        // A `&str` is a value of its own.
+        // A `&str` is passed by value.
         let is_lent = |ty: &Ty| matches!(ty, Ty::Ref(_, to) if **to != Ty::Str);
         let first = machine.stack.len();
-        // What is borrowed stands below the frame of the call, and is given back afterwards.
+        // Borrowed arguments are stored below the call's frame, and moved back afterwards.
         for (value, ty) in given.iter_mut().zip(params) {
             if is_lent(ty) {
                 machine.stack.push(std::mem::take(&mut **value));
@@ -198,24 +205,24 @@ impl Program {
         ((done.map_err(Stop::into_fault), printed), steps)
     }
 
-    /// How many steps all calls so far have taken. A long call that is repeated takes none.
+    /// Returns the total number of steps taken by all calls so far. Calls answered from the cache take none.
     #[must_use]
     pub fn spent(&self) -> u64 {
         self.ledger.borrow().spent
     }
 
-    /// Makes sure that all calls so far have taken no more than so many steps.
+    /// Checks that all calls so far have taken at most `steps` steps in total.
     ///
     /// # Errors
-    /// The call that took most of them.
+    /// If they have taken more, returns a diagnostic that names the most expensive call.
     pub fn within(&self, steps: u64) -> Result<(), Diagnostic> {
         self.ledger.borrow().within(steps)
     }
 
-    /// The value that `Default` gives for a type of the text.
+    /// Returns the `Default` value of the program's type called `name`.
     ///
     /// # Errors
-    /// As [`Program::call`].
+    /// Fails under the same conditions as [`Program::call`].
     pub fn make_default(&self, name: &str) -> Result<Value, Diagnostic> {
         let mut machine = Machine::new(self, STEPS);
         let made = machine.default(&Ty::named(name, []), Spot::default());
@@ -223,39 +230,41 @@ impl Program {
         made.map_err(Stop::into_fault)
     }
 
-    /// Makes sure that what will be called is there and takes and gives what is expected, such as
-    /// `impl Lamport { fn tick(&mut self) -> u64; }` (several, one after the other).
+    /// Checks that the program defines the `expected` functions with matching signatures. `expected` is a
+    /// sequence of declarations such as `impl Lamport { fn tick(&mut self) -> u64; }`.
     ///
     /// # Errors
-    /// What is missing or different, in words for the one who wrote the text.
+    /// Returns a diagnostic that tells the program's author what is missing or different.
     ///
     /// # Panics
-    /// If `expected` cannot be read.
+    /// If `expected` cannot be parsed.
     pub fn demand(&self, expected: &str) -> Result<(), Diagnostic> {
         crate::demand::demand(&self.world, expected)
     }
 
-    /// Where the function of this path stands, and how many parameters it has, `self` included.
+    /// Returns the source position and parameter count (including `self`) of the function with the path
+    /// `name`, if it exists.
     #[must_use]
     pub fn function(&self, name: &str) -> Option<(Spot, usize)> {
         self.world.function(name).map(|found| (found.at, found.params.len()))
     }
 
-    /// The shape of a declared type.
+    /// Returns a description of the structure of the declared type `name`.
     ///
     /// # Errors
-    /// When its values are no plain data, or it is too large.
+    /// Fails if the type is not plain data or is too large.
     pub fn shape(&self, name: &str) -> Result<Shape, Diagnostic> {
         crate::shape::of(&self.world, name)
     }
 
-    /// Whether a function takes `&mut self`. If not, it can remember nothing from one call to the next.
+    /// Returns whether the function `name` takes `&mut self`. If it does not, it cannot keep state between
+    /// calls.
     #[must_use]
     pub fn changes_self(&self, name: &str) -> bool {
         self.world.function(name).is_some_and(|it| it.has_self && matches!(it.params[0], Ty::Ref(true, _)))
     }
 
-    /// The names of a struct's fields, in the order in which a value has them; empty for anything else.
+    /// Returns the field names of the struct `name` in storage order, or an empty list if it is not a struct.
     #[must_use]
     pub fn fields(&self, name: &str) -> Vec<String> {
         self.world.types.get(name).map_or_else(Vec::new, |ty| {
@@ -264,7 +273,7 @@ impl Program {
         })
     }
 
-    /// The place of an enum's variant, as in [`Value::Variant`].
+    /// Returns the index of the variant `name` of the enum `of`, as used in [`Value::Variant`].
     #[must_use]
     pub fn variant(&self, of: &str, name: &str) -> Option<u16> {
         let place = self.world.types.get(of)?.variants.iter().position(|it| &*it.name == name)?;
@@ -273,7 +282,8 @@ impl Program {
 }
 
 impl Machine<'_> {
-    /// Replaces the references in a value by copies, for whoever called.
+    /// Replaces every reference in `value` with a copy of its referent, so that it can be returned to the
+    /// host.
     fn own(&mut self, value: &mut Value) -> Out<()> {
         while let Value::Ref(place) = value {
             *value = self.copy(*place)?;
@@ -281,7 +291,7 @@ impl Machine<'_> {
         value.parts_mut().map_or(Ok(()), |parts| parts.iter_mut().try_for_each(|part| self.own(part)))
     }
 
-    /// The value that `Default` gives.
+    /// Evaluates `Default::default()` for the type `ty`.
     pub(crate) fn default(&mut self, ty: &Ty, at: Spot) -> Out {
         self.pay(1, at)?;
         let program = self.program;
@@ -290,7 +300,7 @@ impl Machine<'_> {
             _ if ty.is_opaque() && !self.resolved(ty).any(&mut Ty::is_opaque) => {
                 self.default(&self.resolved(ty), at)?
             }
-            // The first of the constants is an empty list.
+            // The first constant is the empty slice.
             Ty::Ref(_, to) if matches!(**to, Ty::Slice(_)) => Value::Ref(Place::slot(0)),
             _ if ty.is(CHAR) || ty.is(DURATION) => Value::Int(0),
             _ if ty.is_float() => Value::Float(0.0),
@@ -339,7 +349,7 @@ impl Machine<'_> {
         })
     }
 
-    /// Keeps a value in the slot that a call has for it, and gives a reference.
+    /// Stores `value` in the call site's spare stack slot and returns a reference to it.
     pub(crate) fn keep(&mut self, value: Value, site: &crate::ir::Site) -> Out {
         let place = self.find(&crate::ir::At::Slot(site.spare))?;
         *self.look_mut(place) = value;

@@ -1,19 +1,19 @@
-//! A declared type as a plain tree, for callers that store, send or show its values.
+//! Describes the structure of a declared type as a tree, for callers that store, send or display its values.
 
 use crate::builtin::{CHAR, DURATION, FLOAT, FLOAT32, HEAP, REVERSE, STRING};
 use crate::declarations::Declarations;
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::types::{MAX_TYPE_PARTS, Ty};
 
-/// How deeply the types of a [`Shape`] may be nested.
+/// Maximum nesting depth of a [`Shape`].
 const DEPTH: usize = 16;
 
-/// The type of a [`Value`](crate::Value) that holds no reference other than a `&str`.
+/// The type of a plain-data [`Value`](crate::Value), which contains no references other than `&str`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Shape {
-    /// A whole number, with the least and the greatest.
+    /// An integer type, with its minimum and maximum values.
     Int(i128, i128),
-    /// A truth value.
+    /// A `bool`.
     Bool,
     /// An `f64` or an `f32`.
     Float,
@@ -23,26 +23,28 @@ pub enum Shape {
     Duration,
     /// A `&str` or a `String`.
     Str,
-    /// A `Reverse`, whose value has one part.
+    /// A `std::cmp::Reverse`, represented as a value with one field.
     Reverse(Box<Shape>),
     /// A tuple or a struct.
     Fields(Fields),
     /// An `Option`.
     Option(Box<Shape>),
-    /// Another enum: the name and the fields of each variant.
+    /// An enum other than `Option`, with the name and fields of each variant.
     Enum(Vec<(String, Fields)>),
-    /// A vector, a queue or a heap, or an array with its length.
+    /// A `Vec`, `VecDeque`, `BinaryHeap` or array: the element type and, for an array, the length.
     List(Box<Shape>, Option<usize>),
-    /// A set, and whether its items stand in the order that `derive` gives.
+    /// A set: the element type, and whether elements are sorted by the derived `Ord` rather than a custom
+    /// one.
     Set(Box<Shape>, bool),
-    /// A map, whose items are pairs of key and value, and the same of its keys.
+    /// A map stored as key-value pairs: the key and value types, and whether keys are sorted by the derived
+    /// `Ord` rather than a custom one.
     Map(Box<[Shape; 2]>, bool),
 }
 
-/// Names and types. Those of a tuple are called `0`, `1` and so on.
+/// A list of field names and types. Tuple fields are named `0`, `1` and so on.
 pub type Fields = Vec<(String, Shape)>;
 
-/// The shape of the declared type of this name.
+/// Builds the `Shape` of the declared type called `name`.
 pub(crate) fn of(world: &Declarations, name: &str) -> Result<Shape, Diagnostic> {
     let at = world.types.get(name).map_or_else(Spot::default, |own| own.at);
     Walk { world, parts: 0, at }.shape(&Ty::named(name, []), 0)
@@ -51,7 +53,7 @@ pub(crate) fn of(world: &Declarations, name: &str) -> Result<Shape, Diagnostic> 
 struct Walk<'a> {
     world: &'a Declarations,
     parts: usize,
-    /// The innermost declared type.
+    /// Source position of the innermost type declaration being visited, for error messages.
     at: Spot,
 }
 

@@ -1,7 +1,7 @@
-//! All that a refused text uses and the interpreter lacks, so that its writer learns of it at once.
+//! Lists all unsupported features in a rejected program, so that its author learns about them at once.
 //!
-//! The text is checked a second time, going on after each mistake. What depends on a refused part cannot be checked, so its tokens
-//! are also searched for names that are known nowhere here.
+//! The program is checked a second time, recovering after each error. Code that depends on a rejected part
+//! cannot be checked, so the tokens are also scanned for names that the interpreter does not know.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -14,14 +14,16 @@ use crate::diagnostic::Diagnostic;
 use crate::items::{Mode, unknown};
 use crate::library;
 
-/// After so many mistakes the second check gives up: a cycle of constants or types has no end of them.
+/// Number of errors after which error recovery stops. A cycle of constants or types would produce errors
+/// forever.
 const MAX_FAULTS: usize = 200;
 
-/// How many further lacks are named.
+/// Maximum number of additional unsupported features listed in an error's help text.
 const MAX_NAMED: usize = 20;
 
 impl Mode<'_> {
-    /// In a survey, notes a mistake and goes on with `stand_in`.
+    /// In `Survey` mode, records the error in `done` and continues with the fallback value from `stand_in`.
+    /// In other modes, or after too many errors, returns `done` unchanged.
     pub(crate) fn recover<T>(
         self,
         done: Result<T, Diagnostic>,
@@ -37,7 +39,7 @@ impl Mode<'_> {
     }
 }
 
-/// The first mistake of a text, with all else that it lacks behind its help.
+/// Appends the program's other unsupported features to the help text of its `first` error.
 pub(crate) fn complete(first: Diagnostic, file: &syn::File, text: &str) -> Diagnostic {
     let faults = RefCell::default();
     let last = crate::check::read_as(file, Mode::Survey(&faults), false).err();
@@ -66,7 +68,7 @@ pub(crate) fn complete(first: Diagnostic, file: &syn::File, text: &str) -> Diagn
             ". Also"
         };
         let way_out = if way_out.is_empty() { String::new() } else { format!(": {way_out}") };
-        // The page's editor marks a quoted name that its line follows.
+        // The page's editor highlights a quoted name that is directly followed by its line number.
         let place = what.strip_prefix('`').and_then(|rest| rest.find('`')).map_or(what.len(), |end| end + 2);
         help += &format!("{also} {} (line {}){}{way_out}", &what[..place], at.line, &what[place..]);
     }
@@ -76,31 +78,33 @@ pub(crate) fn complete(first: Diagnostic, file: &syn::File, text: &str) -> Diagn
     first.help(help)
 }
 
-/// The first name that a message quotes.
+/// Returns the first name in backticks in a diagnostic's message.
 fn subject(fault: &Diagnostic) -> &str {
     fault.what.split('`').nth(1).unwrap_or_default().trim_end_matches('!')
 }
 
 #[derive(Default)]
 struct Scan {
-    /// The names of the text's own items.
+    /// The names of the items that the program declares.
     declared: BTreeSet<String>,
-    /// Methods, macros and types that are not known here, unless the text declares them.
+    /// Methods, macros and types unknown to the interpreter, each with the error to report unless the program
+    /// declares that name.
     suspects: Vec<(String, Diagnostic)>,
 }
 
 impl Scan {
-    /// Whether a mistake is one of the interpreter's limits, and no consequence of an earlier one.
+    /// Returns whether an error reports an unsupported feature and is not caused by an earlier error.
     fn is_lack(&self, fault: &Diagnostic) -> bool {
         let is_missing = ["no method named", "no function or associated", "unresolved import"];
         let is_missing = is_missing.iter().any(|start| fault.what.starts_with(start));
         (is_missing && !self.declared.contains(subject(fault)) || fault.what.contains(" here"))
             && !fault.what.contains(UNKNOWN)
-// A survey makes one pass, which does not infer the parameters of closures.
+// `Survey` mode makes a single pass, which does not infer closure parameter types.
 && !fault.what.starts_with("the type of this ")
     }
 
-    /// `counts` is false within what no run uses: imports, tests and a hand-written `Debug` or `Error`.
+    /// Scans tokens for declarations and unsupported names. If `counts` is false, unsupported names are
+    /// ignored, as they are in imports, tests and hand-written `Debug` or `Error` implementations.
     fn read(&mut self, tokens: TokenStream, counts: bool) {
         let tokens: Vec<TokenTree> = tokens.into_iter().collect();
         let is_sign = |at: usize, sign: char| matches!(tokens.get(at), Some(TokenTree::Punct(it)) if it.as_char() == sign);
@@ -137,7 +141,7 @@ impl Scan {
                             unknown(ident.span(), &name).help(absent_method("", &name).unwrap_or_default())
                         })
                     } else if is_sign(at + 1, '!') && is_group(at + 2) {
-                        // `if !(…)` is no macro.
+                        // `if !(…)` is not a macro call.
                         let is_lacking = !is_macro(&name) && syn::parse_str::<syn::Ident>(&name).is_ok();
                         is_lacking.then(|| unknown(ident.span(), &format!("{name}!")))
                     } else {

@@ -1,6 +1,7 @@
-//! The text before it is parsed: what would be too much for the parser, and brackets that do not fit.
+//! Parses source code, after checking it for unbalanced brackets and excessive size or nesting.
 //!
-//! `syn` calls itself for each level of nesting and would end the whole program on a text of brackets alone.
+//! `syn` recurses for each level of nesting, so unchecked input could overflow the stack and abort the
+//! process.
 
 mod cfg;
 mod modules;
@@ -14,14 +15,15 @@ pub(crate) use cfg::Build;
 pub(crate) use modules::in_crate;
 pub(crate) use names::shown;
 
-/// How long a text may be, in bytes. A learner's 32,000 leave room for what a caller appends.
+/// Maximum size of the source code in bytes. Learners may write 32,000, which leaves room for code that a
+/// caller appends.
 pub const MAX_BYTES: usize = 36_000;
-/// How deeply brackets may be nested.
+/// Maximum nesting depth of brackets.
 const BRACKETS: usize = 60;
-/// How many words and signs may stand between two of `;`, `,`, `{` and `}`.
+/// Maximum number of consecutive tokens without a `;`, `,`, `{` or `}`.
 const STRETCH: usize = 300;
 
-/// Reads the text into the parser's tree.
+/// Parses source code into a `syn` syntax tree.
 pub(crate) fn parse(text: &str, build: Build) -> Result<syn::File, Diagnostic> {
     if text.len() > MAX_BYTES {
         let fault = Diagnostic::reading(
@@ -44,7 +46,7 @@ pub(crate) fn parse(text: &str, build: Build) -> Result<syn::File, Diagnostic> {
             if let Some(end) =
                 end_before(text, at).filter(|_| what.contains("expected `;`") || what == "expected `,`")
             {
-                // It is missing where the line before ends, and not where the next one begins.
+                // Report the missing separator at the end of the previous line, not at the start of the next.
                 let sign = if what.contains(';') { "a `;`" } else { "a comma" };
                 let help = format!("is {sign} missing at the end of line {}?", end.line);
                 return Diagnostic::reading(end, what).help(help);
@@ -57,21 +59,22 @@ pub(crate) fn parse(text: &str, build: Build) -> Result<syn::File, Diagnostic> {
     )
 }
 
-/// Python's operators with their advice. What the parser expects in their place would mislead.
+/// Python's Boolean operators, each with a help message. The parser's own error for them would be misleading.
 const FOREIGN_WORDS: [(&str, &str); 3] = [("and", "write `&&`"), ("or", "write `||`"), ("not", "write `!`")];
 
 fn is_sign(token: &TokenTree, sign: char) -> bool {
     matches!(token, TokenTree::Punct(punct) if punct.as_char() == sign)
 }
 
-/// The same brackets around other tokens.
+/// Returns a group that contains `tokens` and has the delimiter and span of `old`.
 fn regrouped(old: &Group, tokens: TokenStream) -> TokenTree {
     let mut new = Group::new(old.delimiter(), tokens);
     new.set_span(old.span());
     new.into()
 }
 
-/// Where the code before a place ends, if the place is the first on its line.
+/// If only whitespace precedes `at` on its line, returns the position at which the previous line of code
+/// ends.
 fn end_before(text: &str, at: Spot) -> Option<Spot> {
     let lines: Vec<&str> = text.lines().take(at.line as usize).collect();
     let (last, above) = lines.split_last()?;
@@ -81,7 +84,8 @@ fn end_before(text: &str, at: Spot) -> Option<Spot> {
     Some(Spot { line: line as u32 + 1, column: code(above[line]) as u32 })
 }
 
-/// What was meant where the parser stopped: signs and words of other languages, and what is forgotten most often.
+/// Returns help text for a syntax error, or an empty string. Recognises syntax from other languages and
+/// common omissions.
 fn way_out(text: &str, at: Spot, what: &str) -> String {
     let Some(line) = text.lines().nth((at.line as usize).wrapping_sub(1)) else { return String::new() };
     let place =
@@ -126,13 +130,14 @@ fn way_out(text: &str, at: Spot, what: &str) -> String {
     help.to_owned()
 }
 
-/// Finds the first bracket without its partner, and the first that is nested too deeply.
+/// Checks that brackets are balanced and not nested too deeply, and reports the first error.
 fn brackets(text: &str) -> Result<(), Diagnostic> {
     let mut open: Vec<(char, Spot)> = Vec::new();
     let (mut line, mut column) = (1, 0);
     let mut rest = text.chars().peekable();
     let mut before = ' ';
-    // Lines begin further left where less is open: the first `}` that stands otherwise tells which is missing.
+    // Use indentation to guess which bracket is unclosed: the first whose closing partner is indented less
+    // than its opening line.
     let indent = |line: u32| {
         let line = text.lines().nth((line as usize).wrapping_sub(1)).unwrap_or_default();
         line.chars().take_while(|c| c.is_whitespace()).count()
@@ -211,7 +216,7 @@ fn brackets(text: &str) -> Result<(), Diagnostic> {
                 return Err(Diagnostic::reading(at, what)
                     .help("it looks like a space and is none, as in text from a web page: write a space"));
             }
-            // A character such as '{', and not a lifetime.
+            // Skip a character literal such as '{', but not a lifetime.
             '\'' if before == 'b' || !before.is_alphanumeric() => {
                 let mut ahead = rest.clone();
                 let first = ahead.next();
@@ -271,7 +276,7 @@ fn brackets(text: &str) -> Result<(), Diagnostic> {
     }
 }
 
-/// Refuses stretches that nest without brackets, such as a thousand `!` or `&`.
+/// Rejects long token sequences that could nest deeply without brackets, such as a thousand `!` or `&`.
 fn measure(tokens: &TokenStream) -> Result<(), Diagnostic> {
     let mut stretch = 0;
     for token in tokens.clone() {

@@ -1,4 +1,5 @@
-//! The recorded lines against those that the compiled program reports, and the interpreted one prints.
+//! Compares recorded line coverage with the lines that an instrumented program reports, both when compiled
+//! and when interpreted.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -22,7 +23,7 @@ macro_rules! ran {
 #[expect(clippy::all, reason = "written as learners write")]
 mod branches;
 
-/// Calls a function with and without the recorder, which must change neither result, output nor steps.
+/// Asserts that recording coverage does not change a call's result, output or step count.
 pub(super) fn assert_same_call(program: &Program, recorder: &Recorder, name: &str, args: &[Value]) {
     let [plain, marked] =
         [program, recorder.program()].map(|program| program.call_traced(name, &mut args.to_vec(), u32::MAX));

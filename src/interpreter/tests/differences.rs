@@ -1,4 +1,4 @@
-//! What a failed `assert_eq!` says about its sides.
+//! Tests how a failed `assert_eq!` describes the difference between its operands.
 
 use lightcone_interpreter::Program;
 

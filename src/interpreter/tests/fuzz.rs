@@ -1,6 +1,7 @@
-//! The interpreter never panics: seeded mutants of our own programs are checked, and those that pass are run.
+//! Tests that the interpreter never panics. Seeded mutants of the test programs are compiled, and those that
+//! compile are run.
 //!
-//! `LIGHTCONE_ALL=1` tries more of them.
+//! Set `LIGHTCONE_ALL=1` to try more mutants.
 
 use lightcone_interpreter::{Program, Value};
 
@@ -12,7 +13,7 @@ const FILES: [&str; 5] = [
     include_str!("numbers.rs"),
 ];
 
-/// SplitMix64.
+/// The SplitMix64 pseudo-random number generator.
 struct Random(u64);
 
 impl Random {
@@ -24,7 +25,7 @@ impl Random {
     }
 }
 
-/// Words and single signs, each with the blanks behind it.
+/// Splits source code into words and single punctuation characters, each with its trailing whitespace.
 fn tokens(program: &str) -> Vec<&str> {
     let is_word = |letter: char| letter.is_alphanumeric() || letter == '_';
     let (mut all, mut rest) = (Vec::new(), program.trim_start());
@@ -36,7 +37,8 @@ fn tokens(program: &str) -> Vec<&str> {
     all
 }
 
-/// The tokens from the first on up to a separator or a closing bracket: mostly an expression, a type or a pattern.
+/// Returns the prefix of `tokens` before the first top-level separator or unmatched closing bracket. This is
+/// usually an expression, a type or a pattern.
 fn phrase<'t>(tokens: &'t [&'t str]) -> &'t [&'t str] {
     let mut depth = 0;
     let is_inside = |token: &&&str| {
@@ -47,7 +49,8 @@ fn phrase<'t>(tokens: &'t [&'t str]) -> &'t [&'t str] {
     &tokens[..tokens.iter().take_while(is_inside).count()]
 }
 
-/// Drops a phrase, or replaces a token, a phrase or all uses of a name by what follows the same token in `donor`.
+/// Applies one random mutation: deletes a span of tokens, or replaces a token, a span or every use of a name
+/// with code from `donor`. The replacement is usually taken from a position with the same preceding token.
 fn mutate<'t>(program: &mut Vec<&'t str>, donor: &'t [&'t str], random: &mut Random) {
     let at = random.below(program.len());
     let alike = (1..donor.len()).filter(|from| donor[from - 1] == program[at.saturating_sub(1)]);
@@ -64,7 +67,7 @@ fn mutate<'t>(program: &mut Vec<&'t str>, donor: &'t [&'t str], random: &mut Ran
     }
 }
 
-/// Whether a program is accepted. If so, its functions of numbers are called.
+/// Returns whether `source` compiles. If it does, also calls each function whose parameters are all `u64`.
 fn exercise(source: &str) -> bool {
     let Ok(program) = Program::read(source) else { return false };
     for function in program.outline().iter().filter(|function| function.params.iter().all(|ty| ty == "u64")) {

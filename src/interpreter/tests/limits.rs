@@ -1,4 +1,5 @@
-//! What `rustc` cannot tell: the order of hash walks, the limits on texts, and the survey of all that a text lacks.
+//! Tests behaviour that cannot be compared with `rustc`: hash iteration order, limits on strings, and the
+//! report of unsupported features.
 
 use lightcone_interpreter::{Program, Value, When};
 

@@ -1,7 +1,8 @@
-//! The interpreter against the compiler: the same files, compiled into this test and interpreted, give the same for the
-//! same arguments, panics and their words included.
+//! Differential tests against `rustc`. Each input file is both compiled into this test and interpreted.
+//! Results must be identical for the same arguments, including panics and their messages.
 //!
-//! These tests link the optimised library: its limit on nested calls is chosen for the stack that optimised code needs.
+//! These tests link the optimised library, because its call depth limit assumes the stack usage of optimised
+//! code.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -37,11 +38,11 @@ use lightcone_interpreter::{Program, Recorder, Value};
 
 type Function = fn(u64, u64) -> Vec<u64>;
 
-/// What a function gives or the words with which it panics.
+/// A function's return value or its panic message.
 type Answer = Result<Vec<u64>, String>;
 
 thread_local! {
-    /// Panics of what is compared are not shown.
+    /// Whether to suppress panic messages. Set while the compiled version of a function under test runs.
     static IS_QUIET: Cell<bool> = const { Cell::new(false) };
 }
 
@@ -117,7 +118,8 @@ agree! {
     shapes: structs enums patterns guards options results lent ordered generics traits tuples defaults recursion boxes within based rests told within_one tried given_by_trait;
 }
 
-/// What `rustc` refuses is refused with its words, and what is not known here by its name. Behind `→` stands the way out.
+/// Invalid programs must be rejected with `rustc`'s wording, and unsupported features by name. In
+/// `refused.txt`, the expected help text follows `→`.
 #[test]
 fn mistakes_are_told_before_anything_runs() {
     let mut different = Vec::new();

@@ -1,11 +1,11 @@
-//! What `println!` and `dbg!` write, and the limits on it.
+//! Tests the output of `println!` and `dbg!`, and its size limits.
 
 use lightcone_interpreter::{Program, Value};
 
 fn printed(body: &str) -> Vec<String> {
     let text = format!("#[derive(Debug)] struct C {{ at: Vec<u64> }} fn f(a: u64) {{\n{body} }}");
     let program = Program::read(&text).unwrap_or_else(|fault| panic!("{}", fault.show(&text)));
-    // The third call of a slow function is answered from the ledger.
+    // Call three times, because the third call of a slow function is answered from the cache.
     let all = [(); 3].map(|()| {
         drop(program.call("f", None, &mut [Value::Int(7)]));
         program.take_printed()
@@ -46,7 +46,7 @@ fn dbg_names_line_and_expression_and_gives_the_value_back() {
             "[line 3] &c = C { at: [7, 10] }",
             "[line 4] it = 7",
             "[line 4] it = 10",
-            // Then the addition overflows.
+            // This is the last line, because the addition then overflows.
             "[line 4] x = 255",
         ]
     );

@@ -1,10 +1,10 @@
-//! Valid Rust gives the value that `rustc` gives, or is refused as unsupported.
+//! Tests that valid Rust either evaluates to the same value as with `rustc` or is rejected as unsupported.
 
 use std::process::Command;
 
 use lightcone_interpreter::Program;
 
-/// Begins a case that the interpreter does not support.
+/// Prefix of a test case that the interpreter is expected to reject as unsupported.
 const UNSUPPORTED: &str = "unsupported: ";
 
 fn cases() -> impl Iterator<Item = &'static str> {
@@ -14,7 +14,7 @@ fn cases() -> impl Iterator<Item = &'static str> {
         .filter(|line| !line.is_empty() && !line.starts_with("//"))
 }
 
-/// Each case as a program whose function `run` returns the case's value as `{:?}` writes it.
+/// Wraps each test case in a program whose `run` function returns the case's value formatted with `{:?}`.
 pub(super) fn programs() -> impl Iterator<Item = String> {
     cases().map(|case| {
         let case = case.trim_start_matches(UNSUPPORTED);
@@ -27,7 +27,7 @@ pub(super) fn programs() -> impl Iterator<Item = String> {
     })
 }
 
-/// The value of each case, a line each.
+/// Compiles all test cases with `rustc` and runs them. Returns their values, one per line.
 fn compiled() -> String {
     let folder = std::env::temp_dir().join(format!("lightcone-valid-{}", std::process::id()));
     std::fs::create_dir_all(&folder).expect("a folder");

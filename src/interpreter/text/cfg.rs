@@ -1,6 +1,6 @@
-//! Conditional compilation: `#[cfg]`, `#[cfg_attr]` and `cfg!`, as in a debug build for 64-bit Linux without features.
+//! Evaluates `#[cfg]`, `#[cfg_attr]` and `cfg!` as in a debug build for 64-bit Linux without features.
 //!
-//! It works on tokens, so that it also reaches the arguments of macros.
+//! This pass works on tokens, so that it also covers macro arguments.
 
 use proc_macro2::{Delimiter, Group, Ident, TokenStream, TokenTree};
 use syn::parse::discouraged::Speculative as _;
@@ -9,7 +9,7 @@ use syn::{Token, token};
 
 use super::regrouped;
 
-/// The options that are set, besides `test`.
+/// The `cfg` options that are always set. `test` is handled separately.
 const OPTIONS: [&str; 9] = [
     "true",
     "debug_assertions",
@@ -22,7 +22,7 @@ const OPTIONS: [&str; 9] = [
     "target_pointer_width = \"64\"",
 ];
 
-/// What a program is read for.
+/// Whether a program is compiled for a normal run or with `cfg(test)`.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Build {
     Run,
@@ -30,7 +30,7 @@ pub(crate) enum Build {
 }
 
 impl Build {
-    /// The tokens without what this build leaves out.
+    /// Removes from `tokens` the code that `cfg` attributes disable in this build.
     pub(super) fn configure(self, tokens: TokenStream, within: Delimiter) -> syn::Result<TokenStream> {
         let parser = |input: ParseStream<'_>| {
             let mut kept = Vec::new();
@@ -76,7 +76,7 @@ impl Build {
         Ok(())
     }
 
-    /// The attributes that an attribute stands for.
+    /// Expands a `cfg_attr` into the attributes that it enables. Other attributes are returned unchanged.
     fn expand(self, attribute: Vec<TokenTree>) -> Vec<Vec<TokenTree>> {
         match call("cfg_attr", &attribute) {
             Some(parts) if parts.first().is_some_and(|condition| self.holds(condition)) => {
@@ -109,7 +109,7 @@ impl Build {
     }
 }
 
-/// The arguments of `name(…)`, if the tokens are that.
+/// Returns the arguments if `tokens` has the form `name(…)`.
 fn call(name: &str, tokens: &[TokenTree]) -> Option<Vec<Vec<TokenTree>>> {
     let [TokenTree::Ident(ident), TokenTree::Group(group)] = tokens else { return None };
     (ident == name).then(|| arguments(group))
@@ -121,7 +121,8 @@ fn arguments(group: &Group) -> Vec<Vec<TokenTree>> {
     parts.filter(|part| !part.is_empty()).map(<[_]>::to_vec).collect()
 }
 
-/// Skips what an attribute belongs to: an arm, a statement, an item, or an element of a list with its comma.
+/// Skips the element that an attribute applies to: a match arm, a statement, an item, or a list element with
+/// its comma.
 fn skip_element(input: ParseStream<'_>, within: Delimiter) -> syn::Result<()> {
     type Skip = fn(ParseStream<'_>) -> bool;
     let in_braces: [Skip; 3] = [
@@ -145,7 +146,7 @@ fn skip_element(input: ParseStream<'_>, within: Delimiter) -> syn::Result<()> {
             return Ok(());
         }
     }
-    // A mistake in an item or a statement is reported at its own place.
+    // Report a syntax error inside an item or statement at its own position.
     input.fork().parse::<syn::Stmt>()?;
     Err(input.error("`#[cfg]` before this isn't known here"))
 }

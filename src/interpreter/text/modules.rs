@@ -1,7 +1,7 @@
-//! Inline modules: their items move to the top level, and paths lose the modules' names.
+//! Flattens inline modules by moving their items to the top level and removing module names from paths.
 //!
-//! It works on tokens, so that it also reaches the arguments of macros. An item whose name has another meaning elsewhere gets
-//! a prefix, which `names::shown` takes off. Test modules stay, for `harness`.
+//! This pass works on tokens, so that it also covers macro arguments. An item whose name would clash gets a
+//! prefix, which `names::shown` removes for display. Test modules are left in place for `harness`.
 
 mod scopes;
 
@@ -14,34 +14,35 @@ use super::{is_sign, names, regrouped};
 use crate::diagnostic::Spot;
 use scopes::{Binding, Import, Meaning, ROOT, Scope, Scopes};
 
-/// What a pair of brackets holds.
+/// The kind of syntax inside a pair of brackets.
 #[derive(Clone, Copy, PartialEq)]
 enum Content {
     Code,
-    /// Of an `impl` or a trait.
+    /// The associated items of an `impl` or a trait.
     Members,
     Variants,
 }
 
 struct Flattener {
     scopes: Scopes,
-    /// The scope of each module and block, by its opening brace.
+    /// The scope index of each module and block, keyed by the position of its opening brace.
     braces: BTreeMap<Spot, usize>,
-    /// The scopes that declare each name, or import it from outside.
+    /// For each name, the scopes that declare it or import it as an external name.
     meanings: BTreeMap<String, Vec<usize>>,
-    /// The variants of each enum, by its scope and name.
+    /// The variant names of each enum, keyed by the enum's scope and name.
     variants: BTreeMap<(usize, String), Vec<String>>,
-    /// The path of each name that a `use` at the top level imports so far, and the module that it came from.
+    /// For each name imported at the flattened top level so far, its full path and the module that contained
+    /// the `use`.
     imported: BTreeMap<String, (String, usize)>,
 }
 
-/// The tokens of a file without inline modules.
+/// Rewrites a file's tokens so that the items of its inline modules are at the top level.
 pub(super) fn flatten(tokens: TokenStream) -> Result<TokenStream> {
     let all: Vec<TokenTree> = tokens.clone().into_iter().collect();
     if !statements(&all).any(|statement| module(statement).is_some() && !is_for_tests(statement)) {
         return Ok(tokens);
     }
-    // Syntax errors are reported for the text as it is written.
+    // Report syntax errors against the original source, before rewriting it.
     syn::parse2::<syn::File>(tokens)?;
     let mut flattener = Flattener {
         scopes: Scopes(vec![Scope { is_hoisted: true, ..Scope::default() }]),
@@ -64,7 +65,8 @@ pub(super) fn flatten(tokens: TokenStream) -> Result<TokenStream> {
     flattener.rewrite(&all, ROOT, Content::Code)
 }
 
-/// The `name` of `crate::name`, which is what becomes of `module::name`.
+/// Returns `name` if `path` has the form `crate::name`. Module flattening rewrites `module::name` to that
+/// form.
 pub(crate) fn in_crate(path: &syn::Path) -> Option<&Ident> {
     (path.segments.len() == 2 && path.segments[0].ident == "crate").then(|| &path.segments[1].ident)
 }
@@ -77,7 +79,7 @@ fn inside(group: &Group) -> Vec<TokenTree> {
     group.stream().into_iter().collect()
 }
 
-/// Splits after each `;`, and after braces other than those of a `use`.
+/// Splits tokens into statements, each ending at a `;` or at a closing brace that no `;` follows.
 fn statements(tokens: &[TokenTree]) -> impl Iterator<Item = &[TokenTree]> {
     tokens.chunk_by(|last, next| match last {
         TokenTree::Group(group) if group.delimiter() == Delimiter::Brace => is_sign(next, ';'),
@@ -103,7 +105,7 @@ fn imports(statement: &[TokenTree]) -> Option<Vec<Import>> {
     Some(Import::leaves(&item.tree, &[]))
 }
 
-/// Where the name of the item stands that a statement declares.
+/// Returns the token index of the name of the item that `statement` declares, if any.
 fn declared_name(statement: &[TokenTree]) -> Option<usize> {
     (1..statement.len()).find(|&at| {
         is_word(&statement[at - 1], &["fn", "struct", "enum", "trait", "type", "const", "static"])
@@ -146,7 +148,7 @@ impl Flattener {
         self.scopes.0.len() - 1
     }
 
-    /// Collects the scopes, with their items and imports.
+    /// Recursively records the scopes in `tokens`, with their items and imports.
     fn declare(&mut self, tokens: &[TokenTree], scope: usize, content: Content) {
         for statement in statements(tokens) {
             let within = if statement.iter().any(|token| is_word(token, &["pub"])) { ROOT } else { scope };
@@ -190,7 +192,8 @@ impl Flattener {
         }
     }
 
-    /// What the item that a scope knows as `name` is called without modules. One that the file's own scope knows keeps its name.
+    /// Returns the name that an item has after module flattening, given its `name` in `scope`. An item that
+    /// is visible in the root scope keeps its declared name.
     fn flat_name(&self, scope: usize, name: &str) -> String {
         let Some(Binding { meaning: meaning @ Meaning::Item(owner, name), .. }) =
             self.scopes.find(scope, name, false)
@@ -210,7 +213,7 @@ impl Flattener {
         }
     }
 
-    /// A path without its modules.
+    /// Resolves `path` in `scope` and returns it without its module segments.
     fn flat_path(&self, scope: usize, path: &[Ident]) -> Result<Vec<Ident>> {
         let (owner, entered) = self.scopes.enter(scope, &path[..path.len() - 1]);
         let (name, at) = (path[entered].to_string(), path[entered].span());
@@ -260,7 +263,7 @@ impl Flattener {
         Ok(flat)
     }
 
-    /// The `use` that the checker still needs, if any.
+    /// Rewrites an import for the flattened file. Returns no tokens if the `use` is no longer needed.
     fn rewrite_import(&mut self, Import { path, name }: Import, scope: usize) -> Result<Vec<TokenTree>> {
         let (owner, entered) = self.scopes.enter(scope, &path);
         if entered == path.len() {
@@ -324,7 +327,7 @@ impl Flattener {
                         .take_while(|token| !is_sign(token, ','))
                         .all(|token| !is_sign(token, '='));
             match token {
-                // Attributes and `pub(in path)` name no items.
+                // Attributes and `pub(in path)` do not refer to items.
                 TokenTree::Group(group)
                     if !follows(1, '#')
                         && !inside(group).first().is_some_and(|first| is_word(first, &["in"])) =>
@@ -345,7 +348,8 @@ impl Flattener {
                         next += 3;
                     }
                     let mut rewritten = self.flat_path(scope, &path)?;
-                    // A field must keep its name and a variable must not, but their tokens look the same.
+                    // A field must keep its name and a variable must be renamed, but the tokens do not
+                    // distinguish them.
                     if path.len() == 1
                         && rewritten != path
                         && has(next, ':')
@@ -354,7 +358,7 @@ impl Flattener {
                     {
                         return Err(ambiguous(first.span(), &first.to_string()));
                     }
-                    // A variable, or an item of a block, does not hide what a path names.
+                    // Prefix `crate::`, so that a local variable or item cannot shadow the shortened path.
                     let is_alias =
                         rewritten[0] != *first && *first != names::shown(&rewritten[0].to_string());
                     if rewritten.len() < path.len() || is_alias {

@@ -1,36 +1,40 @@
-//! Keeps a program's own types apart from those that the checker knows by name, such as `Range` or `Ordering`.
+//! Prevents clashes between a program's own types and the built-in types that the checker recognises by name,
+//! such as `Range` or `Ordering`.
 //!
-//! Such a name gets a prefix wherever the program's declaration hides the library's. [`shown`] takes it off again.
+//! Wherever the program's declaration shadows the library's, the name gets a prefix. [`shown`] removes it for
+//! display.
 
 use proc_macro2::{Ident, TokenStream, TokenTree};
 
 use super::{is_sign, regrouped};
 
-/// A letter that no program has a use for.
+/// The prefix used to disambiguate names: a letter that no real program uses.
 const PREFIX: char = 'ʘ';
 
-/// Names that the checker takes for the library's, besides all that begin with `Range`.
+/// Space-separated type names that the checker treats as built in. All names that start with `Range` are also
+/// reserved.
 const RESERVED: &str = "Any Array BTreeMap BTreeSet Bool Box Copies Each HashMap HashSet Iter Number Option Ordering Result Signed Slice \
      Dereferenced Stretch Subslice Unsigned Vec VecDeque";
 
-/// A name or a message as the learner is to read it.
+/// Removes the internal disambiguation prefixes from a name or message, for display to the learner.
 pub(crate) fn shown(text: &str) -> String {
     text.replace(PREFIX, "")
 }
 
-/// The `nth` of several items of one name in different modules.
+/// Returns a unique identifier for the `nth` of several items called `name` in different modules.
 pub(super) fn distinct(name: &str, nth: usize) -> String {
     PREFIX.to_string().repeat(nth + 2) + name.trim_start_matches("r#")
 }
 
-/// Whether a program may use this name of the library without importing it by name.
+/// Returns whether `name` is a standard library name that a program may use without importing it explicitly.
 pub(super) fn is_of_library(name: &str) -> bool {
     RESERVED.split(' ').any(|word| word == name)
         || crate::builtin::find(name).is_some()
         || ["cmp", "mem", "iter"].iter().any(|module| crate::library::find(module, name).is_some())
 }
 
-/// `outer` are the names that the blocks around these tokens declare; `None` at the top of the file.
+/// Adds a prefix to user-defined type names that clash with built-in ones. `outer` holds the clashing names
+/// declared in enclosing blocks, and is `None` at the top level.
 pub(super) fn separate(tokens: TokenStream, outer: Option<&[String]>) -> TokenStream {
     let tokens: Vec<TokenTree> = tokens.into_iter().collect();
     let sign = |at: usize, sign| tokens.get(at).is_some_and(|token| is_sign(token, sign));
@@ -63,7 +67,7 @@ pub(super) fn separate(tokens: TokenStream, outer: Option<&[String]>) -> TokenSt
         TokenTree::Group(group) if !follows_module(at) => {
             regrouped(group, separate(group.stream(), Some(&own)))
         }
-        // `Iterator<Item = u8>`
+        // Leave associated type names alone, as in `Iterator<Item = u8>`.
         TokenTree::Ident(_) if sign(at.wrapping_sub(1), '<') && sign(at + 1, '=') => token.clone(),
         TokenTree::Ident(name) if own.iter().any(|own| name == own) && !follows_module(at) => {
             Ident::new(&format!("{PREFIX}{name}"), name.span()).into()

@@ -1,37 +1,37 @@
-//! What each module and block declares and imports, and where a path leads from there.
+//! Name resolution for modules and blocks: their declarations, imports and paths.
 
 use std::collections::BTreeMap;
 
 use proc_macro2::Ident;
 use syn::UseTree;
 
-/// The index of the file's own scope.
+/// Index of the file's top-level scope.
 pub(super) const ROOT: usize = 0;
 
-/// Through how many `use`s a name is followed.
+/// Maximum number of import resolution passes, which limits how far chains of `use` are followed.
 const MAX_ROUNDS: usize = 8;
 
 #[derive(Clone, PartialEq)]
 pub(super) enum Meaning {
     Module(usize),
-    /// An item, by its scope and its declared name.
+    /// An item, identified by the index of its scope and its declared name.
     Item(usize, String),
-    /// An import that the checker resolves: a variant, or something of the standard library.
+    /// An import left for the type checker to resolve: an enum variant or a standard library item.
     External,
 }
 
 #[derive(Clone, PartialEq)]
 pub(super) struct Binding {
     pub(super) meaning: Meaning,
-    /// The scope within which it is visible.
+    /// Index of the outermost scope in which the binding is visible.
     pub(super) within: usize,
 }
 
-/// One leaf of a `use`.
+/// A single imported name or glob from a `use` tree.
 #[derive(Clone)]
 pub(super) struct Import {
     pub(super) path: Vec<Ident>,
-    /// Nothing for `*`.
+    /// The name under which the item is imported, or `None` for a glob import.
     pub(super) name: Option<Ident>,
 }
 
@@ -61,13 +61,14 @@ impl Import {
 #[derive(Default)]
 pub(super) struct Scope {
     pub(super) parent: usize,
-    /// A block sees the names of its parent, and a module does not.
+    /// Whether the scope is a block, which inherits its parent's names, rather than a module, which does not.
     pub(super) is_block: bool,
-    /// Whether its items end up at the top level.
+    /// Whether flattening moves this scope's items to the top level.
     pub(super) is_hoisted: bool,
-    /// By name and by whether it is a module, since a function may have its module's name.
+    /// The scope's bindings, keyed by name and by whether they are modules. A function and a module may share
+    /// a name.
     pub(super) names: BTreeMap<(String, bool), Binding>,
-    /// Each with the scope within which it is visible.
+    /// The scope's imports, each with the index of the outermost scope in which it is visible.
     pub(super) imports: Vec<(Import, usize)>,
 }
 
@@ -89,7 +90,8 @@ impl Scopes {
             .or_else(|| own.is_block.then(|| self.find(own.parent, name, is_module))?)
     }
 
-    /// The scope that the modules at the start of a path lead to, and how many they are.
+    /// Follows the leading module segments of `path`. Returns the scope reached and the number of segments
+    /// consumed.
     pub(super) fn enter(&self, mut scope: usize, path: &[Ident]) -> (usize, usize) {
         for (nth, segment) in path.iter().enumerate() {
             let module = self.ancestors(scope).find(|scope| !self.0[*scope].is_block).unwrap_or(ROOT);
