@@ -36,7 +36,7 @@ pub(super) fn assert_same_call(program: &Program, recorder: &Recorder, name: &st
 }
 
 #[test]
-fn the_recorded_lines_are_those_that_report_themselves() {
+fn recorded_coverage_matches_the_executed_probes() {
     let lines = || (1_u32..).zip(include_str!("coverage/branches.rs").lines());
     let probes: BTreeSet<u32> =
         lines().skip(1).filter(|(_, line)| line.contains("ran!()")).map(|(number, _)| number).collect();
@@ -70,7 +70,7 @@ fn the_recorded_lines_are_those_that_report_themselves() {
 }
 
 #[test]
-fn what_a_line_skips_is_given_by_its_columns() {
+fn partly_executed_lines_report_their_skipped_columns() {
     let text = r#"fn f(a: u8) -> u8 {
         if "ä" == "ö" { return 9; }
         // A comment.
@@ -95,14 +95,14 @@ fn what_a_line_skips_is_given_by_its_columns() {
 }
 
 #[test]
-fn an_empty_arm_behind_a_failed_guard_is_skipped() {
+fn empty_arm_after_a_failed_guard_counts_as_skipped() {
     let recorder = Recorder::read("fn f(a: u8) { match a {\n_ if a > 5 => {}\n_ => {}\n} }").expect("valid");
     let traced = recorder.program().call_traced("f", &mut [Value::Int(1)], u32::MAX);
     assert_eq!(recorder.coverage(&traced.entered).skipped, [(2, 12..17)]);
 }
 
 #[test]
-fn the_recorder_reaches_each_limit_at_the_same_step() {
+fn recording_coverage_does_not_change_when_limits_are_hit() {
     let nested = format!("fn f() {{ {} f(); {} }}", "if true { ".repeat(8), "}".repeat(8));
     for text in ["fn f() { let mut a = 0; loop { if a < 9 { a += 1; } } }", "fn f() { f(); }", &nested] {
         let program = Program::read(text).expect("valid");

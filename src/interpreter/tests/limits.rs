@@ -9,7 +9,7 @@ fn called(body: &str) -> Result<Value, lightcone_interpreter::Diagnostic> {
 }
 
 #[test]
-fn each_walk_of_a_hash_set_has_the_same_order() {
+fn hash_set_iteration_order_is_the_same_for_all_methods() {
     let told = called(
         r#"let mut set: HashSet<u8> = (0..5).collect();
         let mut seen = Vec::new();
@@ -20,7 +20,7 @@ fn each_walk_of_a_hash_set_has_the_same_order() {
 }
 
 #[test]
-fn no_text_is_long_or_cheap() {
+fn string_operations_respect_size_and_step_limits() {
     let long = r#"let long = format!("{:60000}", 1); let list = vec![vec![long.clone(); 10_000]];"#;
     for (body, when) in [
         (r#"let mut a = "a".to_string(); loop { a = a.clone() + &a; }"#, When::Full),
@@ -40,7 +40,7 @@ fn no_text_is_long_or_cheap() {
 }
 
 #[test]
-fn all_that_a_text_lacks_is_told_at_once() {
+fn all_unsupported_features_are_reported_in_one_error() {
     let text = "use std::rc::Rc;
         struct A { shared: Rc<u64>, share: i128, name: String }
         static mut COUNT: u64 = 0;
@@ -72,7 +72,7 @@ fn all_that_a_text_lacks_is_told_at_once() {
 }
 
 #[test]
-fn a_chain_that_is_too_deep_for_the_stack_is_refused() {
+fn else_if_chain_too_deep_for_the_stack_is_rejected() {
     let text = format!("fn f(a: bool) {{ {} {{}} }}", "if a {} else ".repeat(2_400));
     assert!(Program::read(&text).unwrap_err().what.contains("more than 400 expressions"));
 }

@@ -121,7 +121,7 @@ agree! {
 /// Invalid programs must be rejected with `rustc`'s wording, and unsupported features by name. In
 /// `refused.txt`, the expected help text follows `→`.
 #[test]
-fn mistakes_are_told_before_anything_runs() {
+fn invalid_programs_give_the_expected_compile_errors() {
     let mut different = Vec::new();
     for part in include_str!("refused.txt").split("//// ").skip(1) {
         let (expected, text) = part.split_once('\n').expect("the words have a line");

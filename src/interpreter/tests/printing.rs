@@ -28,7 +28,7 @@ fn lines_are_formatted_as_the_compiler_formats_them() {
 }
 
 #[test]
-fn dbg_names_line_and_expression_and_gives_the_value_back() {
+fn dbg_prints_line_and_expression_and_returns_the_value() {
     let lines = printed(
         "let mut c = dbg!(C { at: vec![a] }); dbg!(&mut c.at).push(dbg!(a.max(9) + 1));
         let (x, y): (u8, bool) = dbg!(255, c.at.is_empty(),); dbg!(); dbg!(&c);
@@ -53,7 +53,7 @@ fn dbg_names_line_and_expression_and_gives_the_value_back() {
 }
 
 #[test]
-fn endless_output_is_cut() {
+fn endless_output_is_truncated() {
     let lines = printed(r#"loop { println!("{a}"); }"#);
     assert_eq!((lines.len(), lines[11].as_str(), lines[12].as_str()), (13, "7", "…"));
     for body in [r#"loop { print!("{a}"); }"#, r#"let v = vec![a; 9_000]; loop { println!("{v:?}"); }"#] {
