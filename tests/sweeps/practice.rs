@@ -1,4 +1,5 @@
-//! The generators and markers of practice against an oracle, on a thousand seeds a kind, with right and wrong answers.
+//! Checks the generators and graders of practice problems against an independent oracle, with correct and
+//! incorrect answers for 1,000 seeds per problem kind.
 
 mod oracle;
 mod raft;
@@ -19,7 +20,8 @@ struct Case<'a> {
 }
 
 impl Case<'_> {
-    /// Marks an answer by way of its stored form.
+    /// Asserts that `answer` survives serialisation and is graded as `is_right`. Returns the kind of mistake,
+    /// if any.
     #[track_caller]
     fn expect(&self, answer: &Answer, is_right: bool) -> Option<Slip> {
         let stored = self.problem.read_answer(&answer.to_text());
@@ -31,7 +33,8 @@ impl Case<'_> {
             .map(|mistake| mistake.slip)
     }
 
-    /// The slips of the answers that differ from the right set by one of the candidates.
+    /// Adds or removes each candidate event in the correct set `right`, and returns the mistake reported for
+    /// each resulting answer.
     fn toggle_each(&self, right: &[usize], candidates: &[usize]) -> Vec<Slip> {
         self.expect(&Answer::Events(right.iter().rev().copied().collect()), true);
         let toggled =
@@ -40,7 +43,7 @@ impl Case<'_> {
     }
 }
 
-/// The sizes take turns.
+/// Generates one problem of `kind` per seed, cycling through the sizes, and passes each to the callback.
 fn each(kind: Kind, mut hold: impl FnMut(&Case)) {
     let mut distinct = BTreeSet::new();
     for seed in 0..SEEDS {
@@ -65,7 +68,8 @@ fn typed(stamps: &[Vec<u32>]) -> Answer {
     Answer::Stamps(stamps.iter().map(|stamp| stamp.iter().copied().map(Some).collect()).collect())
 }
 
-/// The stamps of a learner who merges by `merge(had, brought, is the sender's entry)`, and adds `tick` at a receive.
+/// Returns the timestamps that a learner would compute with the given receive rule: update each entry with
+/// `merge(local, received, is_senders_entry)`, then increment the node's own entry by `tick`.
 fn learner(case: &Case, entries: usize, tick: u32, merge: fn(u32, u32, bool) -> u32) -> Answer {
     let mut clocks = vec![vec![0; entries]; case.problem.run.lanes.len()];
     let mut stamps: Vec<Vec<u32>> = Vec::new();
@@ -101,7 +105,7 @@ fn lamport_stamps() {
     each(Kind::Lamport, |case| {
         hold_stamps(case, &Vec::from_iter(case.oracle.lamport().into_iter().map(|stamp| vec![stamp])));
         for answer in [learner(case, 1, 1, |had, _, _| had), learner(case, 1, 1, |_, brought, _| brought)] {
-            // Both slips give the same number where the clocks differ by one.
+            // Both mistakes give the same timestamp when the clocks differ by one.
             assert!(
                 matches!(case.expect(&answer, false), Some(Slip::NoMaximum | Slip::NoTick)),
                 "{}",
@@ -212,7 +216,8 @@ fn snapshots() {
     });
 }
 
-/// Tries each pair with the right verdicts and with one wrong. Returns how often each set of verdicts occurs.
+/// Grades answers to delivery-order problems for every pair of sends, with all verdicts correct and with one
+/// flipped. Returns how often each combination of FIFO, causal and total order occurs.
 fn orders(kind: Kind, mut hold: impl FnMut(&Case, [bool; 3])) -> BTreeMap<[bool; 3], usize> {
     let mut seen = BTreeMap::new();
     each(kind, |case @ Case { oracle, .. }| {
@@ -238,7 +243,7 @@ fn delivery_orders() {
     assert!(seen.len() == 6 && seen.values().all(|count| *count > 80), "{seen:?}");
 }
 
-/// The sends whose messages a lane receives, in that order.
+/// Returns the send events of the messages that `lane` receives, in order of receipt.
 fn received(oracle: &Oracle, lane: usize) -> Vec<usize> {
     let send = |event: usize| oracle.arrows.iter().find(|arrow| arrow.1 == event).map(|arrow| arrow.0);
     oracle.on_lane(lane).into_iter().filter_map(send).collect()
@@ -262,7 +267,8 @@ fn broadcast_orders() {
     assert!(seen.len() == 5 && seen.values().all(|count| *count > 150), "{seen:?}");
 }
 
-/// Without vectors: a message's causes are what its sender had sent or delivered, and it is delivered once they all have arrived.
+/// Computes causal delivery without vector clocks: a message depends on everything that its sender had sent
+/// or delivered, and is delivered once all of those have arrived.
 #[test]
 fn held_multicasts() {
     each(Kind::Holdback, |case @ Case { oracle, problem, name, .. }| {
@@ -270,7 +276,7 @@ fn held_multicasts() {
             let arrow = oracle.arrows.iter().find(|arrow| arrow.0 == send && oracle.lane(arrow.1) == lane);
             if oracle.lane(send) == lane { send } else { arrow.expect("it goes to all").1 }
         };
-        // Each send's causes, itself included.
+        // The causal dependencies of each send, including the send itself.
         let mut causes: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
         let delivered =
             |causes: &[usize], lane: usize| causes.iter().map(|&it| at(it, lane)).max().expect("a cause");
@@ -352,7 +358,7 @@ fn raft_logs() {
         let Task::RaftLogs(terms) = &problem.task else { panic!("{name}") };
         let logs = [0, 1, 2, 3, 4].map(|server| raft::log(&terms[server]));
         assert!(raft::is_reachable(&logs), "{name}: {logs:x?}");
-        // Futures with a new entry in their middle are many more.
+        // Allowing a new entry greatly enlarges the search, so do it for only one seed in 50.
         let (can_win, kept) =
             (logs.map(|log| raft::wins(&logs, log)), raft::never_lost(&logs, u64::from(case.seed % 50 == 0)));
         let answer = |can_win: [bool; 5], safe: &BTreeSet<raft::Log>| Answer::Logs {
@@ -379,7 +385,8 @@ fn raft_logs() {
     assert!((700..800).contains(&figures_8), "{figures_8}");
 }
 
-/// The answers are the other kinds' figures and every rung's key, each also without its last message.
+/// Grades "construct a run" problems. The candidate answers are every model solution and the runs generated
+/// for other problem kinds, each with and without its last message.
 #[test]
 fn constructions() {
     let ladder = Vec::from_iter((1..=10).map(|seed| Problem::generate(Kind::Construct, Size::Medium, seed)));

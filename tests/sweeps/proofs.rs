@@ -1,7 +1,8 @@
-//! The search of orders against a second opinion: random small programs with timers, loops and `at_end`, enumerated on the engine.
+//! Differential test of the exhaustive solver against a naive enumeration on the engine, using small random
+//! programs with timers, loops and `at_end` checks.
 //!
-//! The enumeration shares nothing with the search but the [`Board`]. It compares states as text, lets the engine itself finish each
-//! game, and evaluates `at_end` in Rust.
+//! The enumeration shares only [`Board`] with the solver. It compares states as text, lets the engine finish
+//! each game, and evaluates `at_end` in Rust.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -11,15 +12,15 @@ use lightcone::scenes::{RunSpec, sandbox};
 use lightcone::sim::Engine;
 use lightcone_course::board::{Board, Budget, Close, Move};
 
-/// The enumeration gives up beyond so many states.
+/// The number of states beyond which the enumeration gives up.
 const MAX_STATES: usize = 300;
-/// It follows an ending for so many turns.
+/// The maximum number of turns to simulate after a game's last move.
 const MAX_TURNS: usize = 120;
 
 struct Program {
     text: String,
     moves: &'static str,
-    /// The node that `at_end` looks at, and the state that it forbids.
+    /// The node that the program's `at_end` check inspects, and the state value that it forbids.
     at_end: (NodeId, u64),
 }
 
@@ -33,7 +34,8 @@ fn pick<T: Copy>(draw: &mut Draw, all: &[T]) -> T {
     all[draw.below(all.len() as u64) as usize]
 }
 
-/// Up to three commands, of which at most one sends, so that messages multiply only by timers.
+/// Generates a handler body of up to three statements. At most one is a send, so only timers can increase the
+/// number of messages in flight.
 fn body(draw: &mut Draw, me: usize) -> String {
     let mut body = String::new();
     if draw.below(2) == 0 {
@@ -60,7 +62,8 @@ fn program(draw: &mut Draw) -> Program {
     };
     let (messages, timers) = (arms(["0", "1"]), arms(["\"a\"", "\"b\""]));
     let (first, second) = (body(draw, 0), body(draw, 1));
-    // No node is ever in state 3. Without `at_end` the search has fewer passes, so none can make up for another.
+    // State 3 is unreachable, and stands for no `at_end`. The solver then makes fewer passes, so one pass
+    // cannot mask a bug in another.
     let at_end = (NodeId(draw.below(2) as u16), draw.below(5).min(3));
     let check =
         format!("fn at_end(nodes: &[Node]) {{ assert!(nodes[{}].s != {}); }}", at_end.0.index(), at_end.1);
@@ -94,7 +97,8 @@ fn board(text: &str, moves: &str) -> Board {
     Board::new(&run, Budget::read(moves, run.start().trace().names()).expect("a budget"))
 }
 
-/// The nodes, and what waits with the time that it has left.
+/// Returns a string that identifies the engine's state: the node states, and the pending timers and packets
+/// with their remaining times.
 fn state(engine: &Engine) -> String {
     let nodes = NodeId::first(2).map(|node| (engine.memory(node), Vec::from_iter(engine.timers(node))));
     let packets = engine.in_flight().into_iter();
@@ -102,7 +106,8 @@ fn state(engine: &Engine) -> String {
     format!("{:?} {:?}", Vec::from_iter(nodes), Vec::from_iter(packets))
 }
 
-/// Whether the engine, left alone, fails a check or circles through a state that `at_end` forbids; `None` if it does neither in time.
+/// Runs the game on without further moves, and returns whether it fails a check or cycles through the
+/// forbidden state. Returns `None` if it neither finishes nor repeats in time.
 fn ends_badly(game: &Board, (node, forbidden): (NodeId, u64)) -> Option<bool> {
     let (mut engine, mut seen, mut fails) = (game.engine().clone(), BTreeMap::new(), Vec::new());
     for turn in 0..MAX_TURNS {
@@ -119,7 +124,7 @@ fn ends_badly(game: &Board, (node, forbidden): (NodeId, u64)) -> Option<bool> {
 
 #[derive(Debug)]
 enum Opinion {
-    /// After so many moves at least.
+    /// A check can be made to fail. Holds the minimum number of moves needed.
     Broken(usize),
     BrokenLater,
     Safe,
@@ -160,7 +165,8 @@ fn enumerate(start: &Board, program: &Program) -> Option<Opinion> {
     opinion
 }
 
-/// Some random moves. After each, the search has to see the moves that the board offers.
+/// Plays random moves from `start`. If `solver` is given, asserts before each move that it agrees with the
+/// board on the legal moves.
 fn random_game(start: &Board, solver: Option<&Solver>, draw: &mut Draw) -> Board {
     let mut game = start.clone();
     for _ in 0..draw.below(16) {
@@ -208,7 +214,7 @@ fn the_search_agrees_with_an_enumeration_and_no_random_run_breaks_a_proof() {
                     "proved"
                 }
             }
-            // The enumeration knows only the board's delays.
+            // The enumeration only tries the board's own delays.
             (Some(Opinion::Safe), Verdict::Unproven(why)) if why.contains("other delays") => "other delays",
             (None, _) => "too large",
             (opinion, _) => panic!("{opinion:?} against {verdict:?}, {case}"),
@@ -220,7 +226,8 @@ fn the_search_agrees_with_an_enumeration_and_no_random_run_breaks_a_proof() {
                 let other =
                     Board::new(&board(&format!("{delay}{}", program.text), "").run(), bounded.budget());
                 let game = random_game(&other, None, draw);
-                // Within the game a proof holds for any delays, and beyond it for the header's.
+                // A proof covers any delays during the game, but only the header's delays after the last
+                // move.
                 let is_broken = game.harm().is_some()
                     || delay.is_empty()
                         && program.has_at_end()

@@ -1,4 +1,5 @@
-//! Raft under faults over a thousand seeds, and under the search: every bug is found, and none where there is none.
+//! Tests Raft under random faults with 1,000 seeds, and checks that the search finds every planted bug and
+//! none in correct Raft.
 
 use lightcone::analysis::history::History;
 use lightcone::base::{Cause, Chance, Duration, NodeId, Seed, TrueTime};
@@ -20,7 +21,8 @@ const SAFETY: [&str; 6] = [
 
 const FAULTS: [&str; 3] = ["reliable", "pauses", "crashes"];
 
-/// Faults end here, which leaves the cluster more than the five seconds that `progress` allows.
+/// The time at which faults stop. It leaves the cluster more than the five seconds that the `progress` claim
+/// allows for recovery.
 const CALM: Duration = Duration::secs(7);
 
 fn raft(dials: &[(&str, &str)]) -> RunSpec {
@@ -31,7 +33,8 @@ fn verdict(spec: &RunSpec, engine: &Engine, claim: &str) -> Verdict {
     (spec.scene.claim(claim).expect("a claim").check)(&Evidence::new(engine, spec, true))
 }
 
-/// Two clients under loss, duplicates, reordering, pauses and torn crashes. The seed's bits choose the protocol's options.
+/// Returns a two-client Raft run with message loss, duplication and reordering, pauses, and mid-turn crashes.
+/// The bits of `seed` select the protocol options.
 fn stormy(seed: u64, bug: &str) -> RunSpec {
     let assume = FAULTS.iter().map(|fault| ((*fault).to_owned(), false)).collect();
     let settings = Settings { assume, ..Settings::default() };
@@ -57,7 +60,8 @@ fn stormy(seed: u64, bug: &str) -> RunSpec {
     spec.with_dials(&dials).expect("its dials")
 }
 
-/// Runs it with random partitions, forced timeouts and writes until [`CALM`], and then with everything healed.
+/// Runs `spec` with random partitions, forced timeouts and writes until [`CALM`], and without faults
+/// afterwards. Calls `watch` after each turn.
 fn play(spec: &RunSpec, mut watch: impl FnMut(&Engine)) -> Engine {
     let cause = Cause { from: NodeId(0), to: NodeId(0), nth: 0, copy: 0, hop: 0 };
     let mut draw = Chance::new(spec.seed, "hand").draw("acts", cause);
@@ -94,17 +98,18 @@ fn play(spec: &RunSpec, mut watch: impl FnMut(&Engine)) -> Engine {
                 }
             }
         }
-        // An act that is not possible now, such as a write at a server that is down, is skipped.
+        // Skip acts that are not currently possible, such as a write to a crashed server.
         acts.iter().for_each(|act| drop(engine.act(act)));
     }
     engine
 }
 
-/// A second check of three properties, which reads the servers' memories after each turn instead of the trace.
+/// An independent checker of three Raft safety properties. It inspects the servers' states after each turn
+/// instead of reading the trace.
 #[derive(Default)]
 struct Monitor {
     leaders: Vec<(u32, NodeId)>,
-    /// Each committed entry, with the term of the first server that was seen to know it.
+    /// Each committed entry, with the term of the first server that was seen to commit it.
     committed: Vec<(Entry, u32)>,
     broken: Vec<&'static str>,
 }
@@ -156,7 +161,7 @@ fn right_raft_is_safe_under_all_faults_together_and_recovers() {
         let sessions: Vec<_> = monitor.committed.iter().filter_map(|(entry, _)| entry.session).collect();
         retried += (0..sessions.len()).filter(|&place| sessions[..place].contains(&sessions[place])).count();
     }
-    // The runs are hard enough to mean something.
+    // Check that the runs exercise enough difficult cases.
     let seen = [elections, overwrites, reads, retried];
     assert!(elections > 3_000 && overwrites > 300 && reads > 5_000 && retried > 300, "{seen:?}");
 }
@@ -168,7 +173,7 @@ fn the_same_faults_expose_a_bug_to_the_claims_and_to_the_monitor_alike() {
         let (spec, mut monitor) = (stormy(seed, "no-log-check"), Monitor::default());
         let engine = play(&spec, |engine| monitor.watch(engine));
         let is_broken = |claim| matches!(verdict(&spec, &engine, claim), Verdict::Broken(_));
-        // A leader that crashes in its first turn shows in the trace alone.
+        // A leader that crashes in its first turn appears in the trace but is never seen by the monitor.
         assert!(monitor.broken.first().is_none_or(|claim| is_broken(claim)), "seed {seed}");
         lost += usize::from(monitor.broken.contains(&"leader-completeness"));
         stale += usize::from(is_broken("linearizable"));
@@ -182,7 +187,8 @@ fn search(spec: &RunSpec) -> (Searched, usize) {
     (result, search.states())
 }
 
-/// The counterexample at these dials, replayed from its tape up to the breach: the claim, the turns, and the narration.
+/// Finds and replays a counterexample for these dial settings. Returns the violated claim's ID, the number of
+/// turns, and the narration up to the violation.
 fn counterexample(dials: &[(&str, &str)]) -> (&'static str, usize, Vec<String>) {
     static FOUND: Memo<(&str, usize, Vec<String>)> = Memo::new();
     FOUND.get(format!("{dials:?}"), || replayed_counterexample(dials))
@@ -208,7 +214,7 @@ fn replayed_counterexample(dials: &[(&str, &str)]) -> (&'static str, usize, Vec<
     (claim.id, turns, lines.filter(|line| line.event <= event).map(|line| line.text).collect())
 }
 
-/// The turns are those of a separate model of Raft, searched breadth first.
+/// The expected counterexample lengths come from a breadth-first search of a separate model of Raft.
 #[test]
 fn the_search_finds_each_bug() {
     let bugs = [
@@ -231,7 +237,7 @@ fn the_search_finds_each_bug() {
 #[test]
 fn right_raft_survives_the_whole_search() {
     let (result, states) = search(&raft(&[]));
-    // An empty reason would mean that the cap ended it.
+    // An empty reason would mean that the search stopped at its state limit.
     assert!(matches!(&result, Searched::NoneFound(why) if why.contains("skips")), "{result:?}");
     assert!(states > 100_000, "{states}");
 }
@@ -266,7 +272,7 @@ fn figure_8_is_told() {
         Lyra wins term 4 with votes from itself and Vega. But Lyra’s log lacks x=1, which Vega committed: the entry is lost."#]].assert_eq(&counterexample(&[("raft.bug", "old-term-commit")]).2.join("\n"));
 }
 
-/// The lesson on bugs says so.
+/// A value that only appears in a preloaded log must not count as a linearizability violation.
 #[test]
 fn a_read_may_return_what_a_preset_log_holds() {
     let spec = raft(&[("raft.logs", "figure-7"), ("raft.clients", "one")]);
@@ -298,7 +304,7 @@ const LYRA: NodeId = NodeId(1);
 const ALICE: NodeId = NodeId(3);
 const BOB: NodeId = NodeId(4);
 
-/// Three servers, of which Vega leads, and two idle clients.
+/// Returns a cluster of three servers and two idle clients, with Vega elected as leader.
 fn quiet_cluster() -> Engine {
     let dials = [
         ("raft.nodes", "3"),
@@ -315,7 +321,7 @@ fn order(node: NodeId, what: &str, number: u64) -> Act {
     Act::Order { node, what: what.to_owned(), number }
 }
 
-/// Acts, and runs to the next event with a word. Returns its number.
+/// Applies `act`, runs until an event is labelled `word`, and returns the number in that event's label.
 fn act_until(engine: &mut Engine, act: &Act, word: &str) -> Option<u32> {
     let from = engine.trace().len();
     engine.act(act).expect("an act that is possible");

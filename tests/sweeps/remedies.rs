@@ -1,4 +1,5 @@
-//! Programs under broken assumptions: which of them breaks, and which remedy keeps what it promises in every run.
+//! Statistical tests of which programs fail under each fault, and of the guarantees that each mitigation
+//! provides.
 
 mod alone;
 mod batch;

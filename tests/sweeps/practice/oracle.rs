@@ -1,4 +1,5 @@
-//! The definitions behind the problems, by brute force on a run's plain lists. It uses none of the analyses.
+//! A brute-force oracle for practice problems. It applies the definitions directly to a run's events and
+//! messages, without using the product's analyses.
 
 use lightcone::analysis::lettered::Run;
 
@@ -7,7 +8,8 @@ const NO_PATH: usize = 1_000;
 pub struct Oracle<'a> {
     run: &'a Run,
     pub arrows: Vec<(usize, usize)>,
-    /// The fewest messages on a path from one event to another.
+    /// `hops[a][b]` is the minimum number of messages on a causal path from event `a` to event `b`, or
+    /// `NO_PATH`.
     hops: Vec<Vec<usize>>,
 }
 
@@ -16,7 +18,8 @@ impl<'a> Oracle<'a> {
         Self::with_arrows(run, run.messages.iter().map(|message| (message.from, message.to)).collect())
     }
 
-    /// Floyd and Warshall's closure.
+    /// Creates an oracle for `run` with `arrows` as its messages, computing all causal paths with the
+    /// Floyd–Warshall algorithm.
     pub fn with_arrows(run: &'a Run, arrows: Vec<(usize, usize)>) -> Self {
         let events = || 0..run.events.len();
         let edge = |from: usize, to: usize| match (&run.events[from], &run.events[to]) {
@@ -56,7 +59,8 @@ impl<'a> Oracle<'a> {
         one != other && !self.before(one, other) && !self.before(other, one)
     }
 
-    /// The length of the longest chain that ends in each event.
+    /// Returns each event's Lamport timestamp, computed as the length of the longest causal chain that ends
+    /// in it.
     pub fn lamport(&self) -> Vec<u32> {
         let mut lengths: Vec<u32> = Vec::new();
         for event in 0..self.run.events.len() {
@@ -66,7 +70,8 @@ impl<'a> Oracle<'a> {
         lengths
     }
 
-    /// The size of each event's past, lane by lane.
+    /// Returns each event's vector timestamp, computed by counting its causal past (including itself) on each
+    /// lane.
     pub fn vectors(&self) -> Vec<Vec<u32>> {
         let vector = |event: usize| {
             let mut counts = vec![0; self.run.lanes.len()];
@@ -83,7 +88,7 @@ impl<'a> Oracle<'a> {
             < counts[self.lane(event)]
     }
 
-    /// The largest of all consistent cuts within a cut.
+    /// Returns the largest consistent cut contained in the cut `given`.
     pub fn latest_cut(&self, given: &[usize]) -> Vec<usize> {
         let mut cuts = vec![Vec::new()];
         for &most in given {
@@ -98,20 +103,21 @@ impl<'a> Oracle<'a> {
         cuts.into_iter().max_by_key(|cut| cut.iter().sum::<usize>()).expect("the empty cut is consistent")
     }
 
-    /// The receives of the messages that cross the snapshot's cut, which by Chandy and Lamport's theorem are those recorded.
+    /// Returns the receive events of the messages that cross the snapshot's cut. These are exactly the
+    /// messages that the Chandy–Lamport algorithm records.
     pub fn recorded(&self) -> Vec<usize> {
         let markers = || self.run.messages.iter().filter(|message| message.label == "marker");
         let is_late = |event| markers().any(|marker| marker.from == event || self.before(marker.from, event));
         self.arrows.iter().filter(|&&(from, to)| !is_late(from) && is_late(to)).map(|&(_, to)| to).collect()
     }
 
-    /// How many processes receive from one send, and later from another.
+    /// Counts the processes that receive the message of send event `first` before that of `second`.
     fn in_order(&self, first: usize, second: usize) -> usize {
         let receives = |send| self.arrows.iter().filter(move |(from, _)| *from == send).map(|(_, to)| *to);
         receives(first).filter(|&early| receives(second).any(|late| self.hops[early][late] == 0)).count()
     }
 
-    /// Whether the messages of two sends break FIFO, causal and total order.
+    /// Returns whether the messages of two send events violate FIFO, causal and total order, respectively.
     pub fn breaks(&self, one: usize, other: usize) -> [bool; 3] {
         let (early, late) = (one.min(other), one.max(other));
         let rules = [self.hops[early][late] == 0, self.before(early, late), self.in_order(early, late) > 0];
@@ -123,7 +129,7 @@ impl<'a> Oracle<'a> {
         [0, 1, 2].map(|order| sends().all(|one| sends().all(|other| !self.breaks(one, other)[order])))
     }
 
-    /// Whether the run has a property of the ladder.
+    /// Returns whether the run has the named property, as required by a "construct a run" problem.
     pub fn has(&self, property: &str) -> bool {
         let events = || 0..self.run.events.len();
         let any_pair =

@@ -1,8 +1,10 @@
-//! Raft on five logs, by its rules alone: a search for a past that leads to them, and all their futures.
+//! A brute-force model of Raft with five servers. It decides whether a set of logs is reachable, and which
+//! entries survive in every future.
 
 use std::collections::BTreeSet;
 
-/// The terms of a log as hexadecimal digits, the last entry lowest. A log also stands for its last entry.
+/// A Raft log, encoded with one hexadecimal digit per entry's term and the last entry least significant. An
+/// entry is identified by the log prefix that ends with it.
 pub type Log = u64;
 pub type Logs = [Log; 5];
 
@@ -18,7 +20,7 @@ fn prefix(log: Log, entries: u32) -> Log {
     log >> (4 * length(log).saturating_sub(entries))
 }
 
-/// All entries of some logs.
+/// Returns the set of all entries in `logs`.
 pub fn entries(logs: &[Log]) -> BTreeSet<Log> {
     logs.iter().flat_map(|&log| (1..=length(log)).map(move |entries| prefix(log, entries))).collect()
 }
@@ -31,7 +33,7 @@ pub fn index_and_term(entry: Log) -> (usize, u32) {
     (length(entry) as usize, entry as u32 & 15)
 }
 
-/// RequestVote, from the candidate to all.
+/// Returns whether a candidate with this log would win a majority of the votes.
 pub fn wins(logs: &Logs, candidate: Log) -> bool {
     let grants = |&&voter: &&Log| {
         candidate & 15 > voter & 15 || candidate & 15 == voter & 15 && length(candidate) >= length(voter)
@@ -39,21 +41,21 @@ pub fn wins(logs: &Logs, candidate: Log) -> bool {
     logs.iter().filter(grants).count() >= 3
 }
 
-/// AppendEntries, repeated until the follower has this entry of the leader.
+/// Returns a follower's log after the leader has replicated its own log up to `entry`.
 fn replicate(follower: Log, entry: Log) -> Log {
     if has(follower, entry) { follower } else { entry }
 }
 
-/// Whether one leader for each term, elected and followed by the rules, can leave these logs.
+/// Returns whether a legal Raft execution, with one leader per term, can produce the logs `goal`.
 pub fn is_reachable(goal: &Logs) -> bool {
     fn search(logs: Logs, leaders: &[Log], goal: &Logs, seen: &mut BTreeSet<(usize, Logs)>) -> bool {
         let Some((&own, later)) = leaders.split_first() else { return logs == *goal };
-        // The leader's log at its election.
+        // The leader's log at the time of its election.
         let base = (0..length(own)).map(|entries| prefix(own, entries)).rfind(|it| it & 15 != own & 15);
         let Some(base) = base.filter(|&base| wins(&logs, base) && seen.insert((leaders.len(), logs))) else {
             return false;
         };
-        // What no later leader has, a server must get now.
+        // A server must receive its final log now, unless a later leader can supply it.
         let is_viable = |log: Log, goal: Log| log == goal || later.iter().any(|&leader| has(leader, goal));
         (0..5).filter(|&leader| logs[leader] == base).any(|leader| {
             let mut states = vec![logs];
@@ -76,8 +78,11 @@ pub fn is_reachable(goal: &Logs) -> bool {
     search([0; 5], &leaders, goal, &mut BTreeSet::new())
 }
 
-/// The entries that every future keeps. In each state any winner may send any follower one more entry, or append one itself,
-/// which happens so many times at most. Or it ends the run: it appends an entry and gives its whole log to all.
+/// Returns the log entries that survive in every possible future.
+///
+/// In each state, any electable server may send one more entry to any follower, or append an entry itself (at
+/// most `appends` times in total). It may also end the run by appending an entry and replicating its whole
+/// log to everyone.
 pub fn never_lost(logs: &Logs, appends: u64) -> BTreeSet<Log> {
     const FIRST_NEW_TERM: u64 = 8;
     let (mut kept, mut seen, mut open) = (entries(logs), BTreeSet::new(), vec![(*logs, 0)]);
@@ -109,9 +114,10 @@ fn the_oracle_knows_figure_8_and_impossible_logs() {
     assert!(is_reachable(&counted) && is_reachable(&committed));
     assert_eq!(never_lost(&counted, 1), [0x1].into());
     assert_eq!(never_lost(&committed, 1), [0x1, 0x12, 0x124].into());
-    // All who can win now have the first entry, but after half a repair the last server wins without it.
+    // Every currently electable server has the first entry, but after a partial repair the last server can
+    // win without it.
     assert_eq!(never_lost(&[0x125, 0x14, 0x14, 0x3, 0x3], 0), [].into());
-    // Two leaders in one term, a leader without a committed entry, and terms that go back.
+    // Two leaders in one term, a leader that lacks a committed entry, and decreasing terms.
     for logs in [[0x12, 0x112, 0x1, 0x1, 0x1], [0x11, 0x11, 0x11, 0x11, 0x12], [0x21, 0x2, 0x2, 0x1, 0x1]] {
         assert!(!is_reachable(&logs), "{logs:x?}");
     }

@@ -1,8 +1,10 @@
-//! The three consistency models of a history by their definitions, trying every order. It does not use the checker.
+//! A brute-force oracle for three consistency models. It tries every ordering of a history, without using the
+//! product's checker.
 
 use lightcone::analysis::practice::Operation;
 
-/// Whether the first operation must stand before the second, under linearizability (0), sequential (1) or causal (2) consistency.
+/// Returns a matrix whose entry `[a][b]` is true if operation `a` must precede `b`. `level` is 0 for
+/// linearizability, 1 for sequential and 2 for causal consistency.
 fn constraints(all: &[Operation], level: usize) -> Vec<Vec<bool>> {
     let edge = |one: &Operation, other: &Operation| {
         one.end < other.start && (level == 0 || one.process == other.process)
@@ -18,7 +20,8 @@ fn constraints(all: &[Operation], level: usize) -> Vec<Vec<bool>> {
     before
 }
 
-/// Adds each right order of `left` that goes on from `order`.
+/// Appends to `found` every valid ordering that starts with `order` and continues with the operations in
+/// `left`.
 fn extend(
     all: &[Operation],
     before: &[Vec<bool>],
@@ -38,7 +41,8 @@ fn extend(
     }
 }
 
-/// All right orders of the writes, and of one process's reads or everybody's.
+/// Returns every valid ordering of all writes and the reads of process `reader`, or of all operations if
+/// `reader` is `None`.
 pub fn orders(all: &[Operation], level: usize, reader: Option<usize>) -> Vec<Vec<usize>> {
     let own =
         (0..all.len()).filter(|&nth| all[nth].is_write || reader.is_none_or(|it| it == all[nth].process));

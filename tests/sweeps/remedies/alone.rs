@@ -1,6 +1,6 @@
-//! One fault at a time, all others held: a named program that it breaks, and a named remedy that it does not.
+//! Enables one fault at a time, and checks that it breaks a naive program but not the mitigated one.
 //!
-//! Safe means: in each of the seeds. Alive means: at the rate that stands beside it.
+//! Safety must hold for every seed. Liveness must reach the success rate given for each fault.
 
 use lightcone::base::{Duration, NodeId, Seed};
 use lightcone::programs::careful_client;
@@ -14,11 +14,13 @@ use crate::remedies::crash_points;
 use crate::remedies::retries::{COMMANDS, LOSS, RETRY, burns, commands, settled};
 
 const SEEDS: u64 = 1_000;
-/// By then a command is answered or given up: four patiences, and three pauses of 1.4 s in all.
+/// An upper bound on the time until a command is answered or abandoned: four timeouts, plus three pauses that
+/// total 1.4 s.
 const SETTLED: Duration = Duration::secs(10);
 const MILLI: i64 = 1_000_000;
 
-/// A fault that is alone, wild enough to be met, and the least share of commands that are answered all the same.
+/// A test case with a single fault, dial values that make it occur often, and the minimum fraction of
+/// commands that must still be answered.
 struct IsolatedNode {
     fault: &'static str,
     dials: &'static [(&'static str, i64)],
@@ -26,10 +28,10 @@ struct IsolatedNode {
 }
 
 const ALONE: [IsolatedNode; 4] = [
-    // Four attempts, each of which is answered if neither way loses it: 1 − (1 − 0.7²)⁴ is 0.932. A conditional write is
-    // refused for good behind a command that never came.
+    // Each of four attempts succeeds if neither request nor reply is lost: 1 − (1 − 0.7²)⁴ = 0.932. A
+    // conditional write is permanently rejected if an earlier command never arrived.
     IsolatedNode { fault: "reliable", dials: &[("reliable.loss", LOSS)], alive: 0.9 },
-    // Each way may take longer than the whole patience. Late answers count as long as it has not given up.
+    // A one-way delay may exceed the whole timeout. Late replies count until the sender gives up.
     IsolatedNode {
         fault: "latency",
         dials: &[("latency.jitter", 0), ("latency.tail", 300_000), ("latency.tail-least", 300 * MILLI)],
@@ -40,7 +42,7 @@ const ALONE: [IsolatedNode; 4] = [
         dials: &[("pauses.every", 2_000 * MILLI), ("pauses.length", 800 * MILLI)],
         alive: 0.98,
     },
-    // The ground crashes as well, and forgets what it has not been answered.
+    // The ground station crashes too, and forgets its unanswered commands.
     IsolatedNode {
         fault: "crashes",
         dials: &[("crashes.every", 8_000 * MILLI), ("crashes.down", 300 * MILLI), ("crashes.torn", 900_000)],
@@ -48,8 +50,8 @@ const ALONE: [IsolatedNode; 4] = [
     },
 ];
 
-/// In how many of the runs a command burned twice, in how many one was answered that never burned, and the share of
-/// all commands that were answered.
+/// Runs the thruster with every seed. Returns the number of runs that executed a command twice, the number
+/// that acknowledged an unexecuted command, and the fraction of commands answered.
 fn thruster(remedy: Remedy, alone: &IsolatedNode) -> (usize, usize, f64) {
     let (mut twice, mut never, mut answered) = (0, 0, 0);
     for seed in 0..SEEDS {
@@ -78,7 +80,8 @@ fn each_fault_alone_burns_a_command_twice_and_no_remedy_that_is_one_step_lets_it
     }
 }
 
-/// A run of the two clients with nothing wrong but one fault.
+/// Runs the `calls` scene with only `fault` enabled, and passes each seed, trace and list of verdicts to
+/// `look`.
 fn clients(fault: &str, dials: &[(&str, i64)], mut look: impl FnMut(u64, &Trace, &[Verdict])) {
     let own = [("calls.trouble", 0)];
     let settings = Settings {
@@ -109,9 +112,10 @@ fn loss_alone_hangs_the_naive_client_and_the_careful_one_returns_in_every_run() 
         assert_eq!(verdicts[5], Verdict::Holds, "seed {seed}: an error that names another step");
         done += usize::from(ends(trace, NodeId(1)).next() == Some(careful_client::DONE));
     });
-    // Six messages make a call: connect, accepted, request and three parts.
+    // A call needs six messages: connect, accept, request and three response parts.
     assert_share(done, SEEDS as usize, all_come(6), "careful calls that were answered");
-    // The naive one reads until the close, so that it needs four of its messages, and takes what has come for all.
+    // The naive client reads until the connection closes and accepts a partial response, so it needs only
+    // four messages.
     assert_share(hung, SEEDS as usize, 1.0 - all_come(4), "naive calls that hang");
 }
 
@@ -128,7 +132,7 @@ fn crashes_alone_hang_the_naive_client_and_not_the_careful_one() {
     assert!(hung > 20, "{hung} naive calls hang though their client never crashed");
 }
 
-/// How a client's calls ended, in order.
+/// Returns the outcome labels of a client's calls, in order.
 fn ends(trace: &Trace, node: NodeId) -> impl Iterator<Item = &str> {
     let is_end = move |event: &_| trace.node(*event) == node && trace.kind(*event) == EventKind::Decide;
     trace.events().filter(is_end).map(|event| trace.label_word(event))
@@ -136,7 +140,8 @@ fn ends(trace: &Trace, node: NodeId) -> impl Iterator<Item = &str> {
 
 #[test]
 fn every_crash_point_of_a_burn_has_been_tried() {
-    // Which remedy may burn a command twice, and which may answer one that never burns, when one node crashes once.
+    // For each mitigation: whether a single crash can cause a duplicate burn, and whether it can cause an
+    // acknowledged command never to run.
     let expected =
         [(0, true, false), (1, false, false), (2, true, false), (3, false, true), (4, false, false)];
     for (remedy, may_burn_twice, may_never_burn) in expected {

@@ -1,4 +1,4 @@
-//! Calls in turn, at once and in a batch, in two codecs, against their closed forms.
+//! Checks sequential, concurrent and batched calls in two codecs against closed-form costs.
 
 use lightcone::analysis::Meters;
 use lightcone::base::{Duration, NodeId, Seed};
@@ -27,7 +27,7 @@ fn run(asks: i64, codec: i64, sensors: i64, held: &[&str], dials: &[(&str, i64)]
     engine
 }
 
-/// How long it took until all was read.
+/// Returns the time taken to read all sensors, or `None` if the reader did not finish.
 fn took(trace: &Trace) -> Option<Duration> {
     let all = trace.events().find(|&event| trace.label_word(event) == ALL_READ)?;
     Some(Duration(trace.at(all).0 - BEGINS.0))
@@ -58,7 +58,7 @@ fn on_a_slow_line_each_byte_takes_its_time_and_json_has_four_times_as_many() {
     let ratio = bytes(&json) as f64 / bytes(&compact) as f64;
     assert!(ratio > 4.0, "{ratio}");
     for engine in [&json, &compact] {
-        // Two frames of twelve bytes more than their payloads, at 9,600 bits a second, and two ways.
+        // Two frames with 12 bytes of overhead each at 9,600 bit/s, plus two one-way latencies.
         let bits = (bytes(engine) + 2 * 12) as u64 * 8;
         let expected = bits * 1_000_000_000 / 9_600 + 2 * WAY.0;
         let took = took(engine.trace()).expect("nothing is lost").0;
@@ -68,7 +68,7 @@ fn on_a_slow_line_each_byte_takes_its_time_and_json_has_four_times_as_many() {
 
 #[test]
 fn what_the_processors_spend_falls_with_the_messages_and_with_their_bytes() {
-    // Energy of processors alone, as the meter has it: 5 W while they write and read.
+    // Count only processor energy: 5 W while encoding and decoding.
     let spent = |asks, codec| {
         let engine = run(asks, codec, 50, &[], &[("transport-cost.radio", 0)], 1);
         let meters = Meters::of(engine.trace(), "transport-cost");
@@ -94,7 +94,7 @@ fn what_is_lost_is_asked_for_again_and_in_the_end_all_is_read() {
             let took = took(engine.trace());
             late += u32::from(took.is_none());
         }
-        // A loss costs twelve seconds, and there is time for nine of them.
+        // Each loss costs twelve seconds, and the run is long enough for nine losses.
         assert_eq!(late, 0, "asks {asks}");
     }
 }

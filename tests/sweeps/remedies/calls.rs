@@ -1,4 +1,5 @@
-//! The same function as a local call and as a remote one, over many seeds: two outcomes against four.
+//! Compares local and remote calls of the same function over many seeds. A local call has two possible
+//! outcomes, and a remote call has four.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +15,7 @@ use crate::players::{assert_share, finish};
 
 const SEEDS: u64 = 1_000;
 
-/// All runs of the scene with these dials of faults.
+/// Runs the `local-and-remote` scene with these fault dials, and passes each seed and trace to `look`.
 fn runs(dials: &[(&str, i64)], mut look: impl FnMut(u64, &Trace)) {
     let dials = dials.iter().map(|(dial, value)| ((*dial).to_owned(), *value)).collect();
     let settings = Settings { dials, ..Settings::default() };
@@ -40,7 +41,7 @@ fn a_local_call_has_two_outcomes_over_all_runs_and_a_remote_one_four() {
         }
         for call in outcomes(trace) {
             *remote.entry(call.outcome).or_default() += 1;
-            // Who asks without end never gives up, and who gives up never hangs.
+            // A caller without a timeout never gives up, and a caller with one never hangs.
             let is_possible = match call.outcome {
                 Outcome::Hung => call.caller == CALLERS[0],
                 Outcome::Unknown => call.caller != CALLERS[0],
@@ -59,7 +60,7 @@ fn a_local_call_has_two_outcomes_over_all_runs_and_a_remote_one_four() {
 fn the_outcomes_come_as_often_as_their_closed_forms_say() {
     const LOSS: f64 = 0.2;
     let dials = [("reliable.loss", 200_000), ("reliable.duplicate", 0)];
-    // How often each caller's calls of the first two rounds, before the crash, ended in each way.
+    // Outcome counts per caller for the first two rounds, before the crash.
     let mut count: BTreeMap<(u16, Outcome), usize> = BTreeMap::new();
     let mut unknown_and_ran = 0;
     runs(&dials, |_, trace| {
@@ -76,7 +77,7 @@ fn the_outcomes_come_as_often_as_their_closed_forms_say() {
     assert_share(of(1, Outcome::Hung), n, 1.0 - comes, "calls that hang");
     assert_share(of(2, Outcome::Unknown), n, 1.0 - comes, "calls that were given up");
     assert_eq!(of(1, Outcome::Doubled) + of(2, Outcome::Doubled), 0, "nobody asked twice");
-    // Of those, the function ran where only the result was lost.
+    // Among abandoned calls, the function ran if only the reply was lost.
     let ran = (1.0 - LOSS) * LOSS / (1.0 - comes);
     assert_share(
         unknown_and_ran,
@@ -84,10 +85,10 @@ fn the_outcomes_come_as_often_as_their_closed_forms_say() {
         ran,
         "functions that ran for a call that was given up",
     );
-    // Twice: the first result is lost, and the second question comes.
+    // The function runs twice if the first reply is lost and the second request arrives.
     let twice = (1.0 - LOSS) * LOSS * (1.0 - LOSS);
     assert_share(of(3, Outcome::Doubled), n, twice, "functions that ran twice");
-    // Never answered, and not run twice: both attempts fail, less those in which both questions came.
+    // Unanswered but not run twice: both attempts fail, excluding the case in which both requests arrive.
     let never = (1.0 - comes) * (1.0 - comes) - (1.0 - LOSS) * LOSS * (1.0 - LOSS) * LOSS;
     assert_share(of(3, Outcome::Unknown), n, never, "calls that were given up after two attempts");
 }

@@ -1,4 +1,5 @@
-//! A cascade with each remedy against without, over many seeds: the same requests at the same times.
+//! Compares a cascading failure with and without each mitigation, using identical request schedules over many
+//! seeds.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,7 +13,7 @@ use crate::players::finish;
 const SEEDS: u64 = 200;
 const CROWDS: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
 
-/// What this finds in the run of each seed.
+/// Runs the `cascade` scene with every seed, and returns the result of `measure` for each trace.
 fn of_all<T>(remedy: i64, load: i64, measure: impl Fn(&Trace) -> T) -> Vec<T> {
     let dials = [("cascade.remedy".to_owned(), remedy), ("cascade.load".to_owned(), load)];
     let one = |seed| {
@@ -25,7 +26,7 @@ fn of_all<T>(remedy: i64, load: i64, measure: impl Fn(&Trace) -> T) -> Vec<T> {
     (0..SEEDS).map(one).collect()
 }
 
-/// How many requests were served from a second on.
+/// Returns a function that counts the requests served at or after `second`.
 fn served_from(second: u64) -> impl Fn(&Trace) -> f64 {
     move |trace| {
         let is_it = |&event: &_| {
@@ -37,7 +38,7 @@ fn served_from(second: u64) -> impl Fn(&Trace) -> f64 {
     }
 }
 
-/// The mean of what the one has more than the other, in deviations of such a mean.
+/// Returns the paired t-statistic: the mean of `one - other`, divided by its standard error.
 fn more(one: &[f64], other: &[f64]) -> f64 {
     let n = one.len() as f64;
     let differences: Vec<f64> = one.iter().zip(other).map(|(one, other)| one - other).collect();
@@ -74,7 +75,7 @@ fn hedging_lowers_the_slowest_percent_where_there_is_little_to_do_and_raises_it_
     };
     let (without, with) = (slowest(0, 3), slowest(6, 3));
     assert!(with.0 * 2 < without.0, "{without} without, {with} with hedging");
-    // At a high load so many are given up that the mean share that is served says more.
+    // Under high load, so many requests are abandoned that the fraction served is a better metric.
     let share = |remedy| {
         let served = of_all(remedy, 10, served_from(0)).iter().sum::<f64>();
         let asked: usize = of_all(remedy, 10, |trace| {

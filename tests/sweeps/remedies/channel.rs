@@ -1,4 +1,4 @@
-//! A commander and a thruster under attack: what each guard keeps out.
+//! Tests which simulated attacks each level of channel protection stops between a commander and a thruster.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -18,7 +18,7 @@ const BURNS: u32 = 20;
 const MILLIS: u32 = 300;
 const RUNS: u64 = 1_000;
 
-/// A command each 100 ms over two relays, all lines tapped.
+/// Returns a setup that sends a command every 100 ms through two relays, with every link tapped.
 fn setup(guard: Guard, broken: &[&str]) -> Setup {
     let plan = Plan { burns: BURNS, period: Duration::millis(100), millis: MILLIS };
     let dials = [
@@ -46,10 +46,10 @@ fn setup(guard: Guard, broken: &[&str]) -> Setup {
     }
 }
 
-/// What came of a run.
+/// The commands that the thruster executed and rejected in one run.
 struct Came {
     burnt_millis: u64,
-    /// The numbers of the commands that were carried out, each as often as it was.
+    /// The sequence numbers of the executed commands, including repeats.
     burns: Vec<u32>,
     forged: usize,
     replayed: usize,
@@ -71,7 +71,7 @@ fn came(engine: &Engine) -> Came {
     }
 }
 
-/// All runs of a guard under attack.
+/// Runs a channel protected by `guard` under attack with every seed, and calls `check` on each result.
 fn runs(guard: Guard, check: impl FnMut(u64, &Engine, &Came)) {
     let mut check = check;
     let mut engine = Engine::new(Arc::new(setup(guard, &["secure"])));
@@ -141,8 +141,8 @@ fn a_window_keeps_out_replays_too_and_encryption_what_the_attacker_learns() {
             assert!(memory["talks"].as_array().is_some_and(|talks| !talks.is_empty()), "who talks shows");
         });
         assert!(forged > 1_000 && replayed > 1_000, "{forged} forged, {replayed} replayed");
-        // A command is carried out unless it is changed on one of three lines, in one of twenty each; some of those
-        // come all the same, when the attacker sends again what it heard before it changed it.
+        // A command is executed unless it is tampered with, which has probability 1/20 on each of three
+        // links. Some of those still arrive, when the attacker replays the original.
         let (total, least) = (RUNS as f64 * f64::from(BURNS), 0.95 * 0.95 * 0.95);
         let deviation = (least * (1.0 - least) / total).sqrt();
         let share = done as f64 / total;

@@ -1,4 +1,4 @@
-//! Every place at which a node can crash once: any of its turns, after any of the commands that it gives there.
+//! Enumerates a node's crash points: in each of its turns, after each command that it issues.
 
 use lightcone::base::{Duration, NodeId};
 use lightcone::scenes::RunSpec;
@@ -6,14 +6,14 @@ use lightcone::sim::{Act, Engine, NodeStatus};
 
 use crate::players::finish;
 
-/// More commands than any of the programs gives in a turn.
+/// A number greater than the count of commands that any tested program issues in one turn.
 const COMMANDS: u16 = 6;
 
-/// For how long a crashed node is down.
+/// How long a crashed node stays down.
 const DOWN: Duration = Duration::millis(800);
 
-/// Runs this once for each crash point of each of these nodes, looks at each run's end, and says how many there were.
-/// Without the crash the run is always the same, so that its turns are all there are.
+/// Runs `spec` once per crash point of `nodes`, passes each finished run to `look`, and returns the number of
+/// runs. The crash-free run is deterministic, so its turns cover every crash point.
 pub fn each(spec: &RunSpec, nodes: &[NodeId], mut look: impl FnMut(&Engine)) -> u32 {
     let mut whole = spec.start();
     finish(&mut whole);
@@ -24,11 +24,11 @@ pub fn each(spec: &RunSpec, nodes: &[NodeId], mut look: impl FnMut(&Engine)) -> 
             while engine.turns() < turn {
                 engine.step().expect("it went on without the crash");
             }
-            // A scene's own script may have crashed it.
+            // The scene's script may already have crashed the node.
             if engine.act(&Act::CrashAfter(node, commands)).is_err() {
                 continue;
             }
-            // It is the turn of another, or gives fewer commands: then this is no crash point.
+            // This is not a crash point if the turn belongs to another node or issues fewer commands.
             if engine.step().is_err() || engine.status(node) != NodeStatus::Down {
                 continue;
             }

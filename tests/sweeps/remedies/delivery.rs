@@ -1,4 +1,4 @@
-//! Four delivery policies over many seeds, under wild faults, and with every crash point tried.
+//! Tests four delivery policies over many seeds, under heavy faults, and at every crash point.
 
 use lightcone::base::{Duration, Seed, TrueTime};
 use lightcone::scenes::RunSpec;
@@ -10,15 +10,16 @@ use crate::remedies::crash_points;
 
 const SEEDS: u64 = 1_000;
 
-/// The policies by their place in the dial.
+/// Values of the `delivery.policy` dial.
 const AT_MOST_ONCE: i64 = 0;
 const AT_LEAST_ONCE: i64 = 1;
 const EFFECTIVELY_ONCE: [i64; 2] = [2, 3];
 
-/// When wild faults end: every record has been handed over by then, and some have not got through.
+/// The time at which faults are disabled. By then every record has been submitted, but some have not been
+/// delivered.
 const CALM: Duration = Duration::secs(13);
 
-/// A run that is yet to begin, of a policy with these settings of faults.
+/// Returns the run specification for a delivery policy with the given fault settings.
 fn spec(policy: i64, held: &[(&str, bool)], dials: &[(&str, i64)]) -> RunSpec {
     let own = [("delivery.policy", policy)];
     let settings = Settings {
@@ -28,14 +29,14 @@ fn spec(policy: i64, held: &[(&str, bool)], dials: &[(&str, i64)]) -> RunSpec {
     RunSpec::new("delivery", Some(Seed(0)), settings, Tape::default()).expect("settings that fit")
 }
 
-/// What became of the records of many runs.
+/// Counts of records by delivery outcome, summed over many runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Fates {
     sent: u32,
     lost: u32,
     once: u32,
     doubled: u32,
-    /// In how many runs each record was applied exactly once.
+    /// The number of runs in which every record was applied exactly once.
     exact: u32,
 }
 
@@ -52,7 +53,7 @@ impl Fates {
     }
 }
 
-/// The fates over all seeds; what these faults do ends with the calm.
+/// Sums the delivery outcomes over all seeds, disabling `faults` at time `CALM` in each run.
 fn fates(spec: &RunSpec, faults: &[&str]) -> Fates {
     let (mut engine, mut fates) = (spec.start(), Fates::default());
     for seed in 0..SEEDS {
@@ -105,13 +106,14 @@ fn under_wild_faults_each_policy_keeps_its_promise_in_every_run() {
     assert!(least.doubled > least.sent / 10 && least.lost == 0, "{least:?}");
     for policy in EFFECTIVELY_ONCE {
         let fates = of(policy);
-        // Safe all the time, and alive when the faults have ended.
+        // Safety holds throughout, and liveness once the faults have stopped.
         let exact = (fates.lost, fates.doubled, fates.exact) == (0, 0, SEEDS as u32);
         assert!(exact && fates.sent > 4 * SEEDS as u32, "policy {policy}: {fates:?}");
     }
 }
 
-/// The fates over all runs in which one of the three crashes once, at any crash point.
+/// Crashes each of the three nodes at every crash point. Returns the summed delivery outcomes and the number
+/// of runs.
 fn every_crash_point(policy: i64) -> (Fates, u32) {
     let calm = spec(policy, &[("reliable", true)], &[("delivery.crash", 0)]);
     let mut fates = Fates::default();

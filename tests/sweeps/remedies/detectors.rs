@@ -1,4 +1,4 @@
-//! Failure detectors over many seeds: those that learn against a number that somebody wrote down.
+//! Compares adaptive failure detectors with a fixed timeout over many seeds.
 
 use lightcone::analysis::detection::{Point, alarms, alarms_at, deaths};
 use lightcone::base::{Duration, NodeId, Seed, TrueTime};
@@ -13,7 +13,7 @@ use crate::players::finish;
 
 const SEEDS: u64 = 100;
 
-/// A run of the scene with these dials.
+/// Runs the `timeouts` scene to completion with the given seed and dials.
 fn run(seed: u64, dials: &[(&str, i64)]) -> Engine {
     let dials = dials.iter().map(|(dial, value)| (format!("timeouts.{dial}"), *value)).collect();
     let settings = Settings { dials, ..Settings::default() };
@@ -23,7 +23,7 @@ fn run(seed: u64, dials: &[(&str, i64)]) -> Engine {
     engine
 }
 
-/// How many pings G sends, and how many false alarms it raises, between warm-up and the first death.
+/// Counts the pings and false alarms of the monitoring node between warm-up and the first crash.
 fn pings_and_alarms(trace: &Trace) -> (usize, usize) {
     let quiet = TrueTime::ZERO + WARM..TrueTime::ZERO + DEATHS[0];
     let is_ping = |&event: &_| trace.kind(event) == EventKind::Send && trace.label_word(event) == PING;
@@ -47,7 +47,7 @@ fn at_equal_delay_those_that_learn_raise_fewer_false_alarms() {
             assert!(learned < fixed / 2.0, "{} at {delay}: {learned} against {fixed}", entry.id);
         }
     }
-    // More patience never means that the dead are noticed sooner, where nothing is learned.
+    // A longer fixed timeout never detects a crash sooner.
     assert!(curves[0].is_sorted_by_key(Point::delay_mean), "{:?}", curves[0]);
 }
 
@@ -57,7 +57,7 @@ fn the_measures_count_what_the_trace_holds() {
     for seed in 0..20 {
         let engine = run(seed, &[]);
         let trace = engine.trace();
-        // Counted once more, from the satellites' own events and G's words.
+        // Recompute the metrics from the satellites' crash events and the event labels of node G.
         let dies = |node: NodeId| {
             trace
                 .events()
@@ -90,10 +90,10 @@ fn without_late_answers_adaptation_starves_except_where_it_backs_off() {
         let engine = run(3, &[("detector", detector), ("late", late)]);
         pings_and_alarms(engine.trace()).1
     };
-    // Mean × k and p99: the far one answers too late for ever, so that nothing is learned of it.
+    // Mean × k and p99: the distant satellite always replies too late, so they never learn its latency.
     assert_eq!([alarms(1, 0), alarms(3, 0)], [0, 0]);
     assert!(alarms(1, 1) >= 5 && alarms(3, 1) >= 5, "{} {}", alarms(1, 1), alarms(3, 1));
-    // RFC 6298 takes no late answer anyway where it asked again, and gets out by doubling.
+    // RFC 6298 ignores replies to retransmitted pings anyway, and recovers by doubling its timeout.
     assert_eq!([alarms(2, 0), alarms(2, 1)], [0, 0]);
 }
 
@@ -119,7 +119,7 @@ fn nearly_each_false_alarm_is_a_ping_more() {
         let (fewer, _) = pings_and_alarms(learned.trace());
         assert!(fewer < pings, "seed {seed}: {fewer} against {pings}");
     }
-    // All but those of somebody who had been asked twice in that round already.
+    // The exceptions are alarms about a node that had already been pinged twice in that round.
     assert!(more_all * 10 > alarms_all * 8, "{more_all} of {alarms_all}");
 }
 
