@@ -101,7 +101,7 @@ fn hold_stamps(case: &Case, right: &[Vec<u32>]) {
 }
 
 #[test]
-fn lamport_stamps() {
+fn lamport_timestamp_grading_matches_the_oracle() {
     each(Kind::Lamport, |case| {
         hold_stamps(case, &Vec::from_iter(case.oracle.lamport().into_iter().map(|stamp| vec![stamp])));
         for answer in [learner(case, 1, 1, |had, _, _| had), learner(case, 1, 1, |_, brought, _| brought)] {
@@ -122,7 +122,7 @@ fn lamport_stamps() {
 }
 
 #[test]
-fn vector_stamps() {
+fn vector_timestamp_grading_matches_the_oracle() {
     each(Kind::Vector, |case| {
         hold_stamps(case, &case.oracle.vectors());
         let slip = |merge| case.expect(&learner(case, case.problem.run.lanes.len(), 1, merge), false);
@@ -137,7 +137,7 @@ fn vector_stamps() {
 }
 
 #[test]
-fn relations() {
+fn happened_before_grading_matches_the_oracle() {
     each(Kind::Relation, |case @ Case { oracle, problem, name, .. }| {
         let Task::Relation(side, pivot) = problem.task else { panic!("{name}") };
         let right = oracle.events(|event| match side {
@@ -151,7 +151,7 @@ fn relations() {
 }
 
 #[test]
-fn arrows() {
+fn message_reconstruction_grading_matches_the_oracle() {
     let mut other_right_answers = 0;
     each(Kind::Arrows, |case @ Case { oracle, problem, name, seed }| {
         let (vectors, mut slips) = (oracle.vectors(), Vec::new());
@@ -174,7 +174,7 @@ fn arrows() {
 }
 
 #[test]
-fn cuts() {
+fn consistent_cut_grading_matches_the_oracle() {
     let mut consistent = 0;
     each(Kind::Cut, |case @ Case { oracle, problem, name, .. }| {
         let Task::Cut(given) = &problem.task else { panic!("{name}") };
@@ -202,7 +202,7 @@ fn cuts() {
 }
 
 #[test]
-fn snapshots() {
+fn snapshot_grading_matches_the_oracle() {
     each(Kind::Snapshot, |case @ Case { oracle, problem, name, .. }| {
         assert!(oracle.orders()[0], "{name} is not FIFO");
         assert_eq!(
@@ -238,7 +238,7 @@ fn orders(kind: Kind, mut hold: impl FnMut(&Case, [bool; 3])) -> BTreeMap<[bool;
 }
 
 #[test]
-fn delivery_orders() {
+fn delivery_order_grading_matches_the_oracle() {
     let seen = orders(Kind::Delivery, |_, _| ());
     assert!(seen.len() == 6 && seen.values().all(|count| *count > 80), "{seen:?}");
 }
@@ -250,7 +250,7 @@ fn received(oracle: &Oracle, lane: usize) -> Vec<usize> {
 }
 
 #[test]
-fn broadcast_orders() {
+fn broadcast_order_grading_matches_the_oracle() {
     let seen = orders(Kind::Broadcast, |case @ Case { oracle, name, .. }, right| {
         let sends = oracle.events(|event| oracle.arrows.iter().any(|arrow| arrow.0 == event));
         let lanes = [0, 1, 2].map(|lane| received(oracle, lane));
@@ -270,7 +270,7 @@ fn broadcast_orders() {
 /// Computes causal delivery without vector clocks: a message depends on everything that its sender had sent
 /// or delivered, and is delivered once all of those have arrived.
 #[test]
-fn held_multicasts() {
+fn hold_back_queue_grading_matches_the_oracle() {
     each(Kind::Holdback, |case @ Case { oracle, problem, name, .. }| {
         let at = |send: usize, lane: usize| {
             let arrow = oracle.arrows.iter().find(|arrow| arrow.0 == send && oracle.lane(arrow.1) == lane);
@@ -307,7 +307,7 @@ fn held_multicasts() {
 }
 
 #[test]
-fn histories() {
+fn consistency_model_grading_matches_the_oracle() {
     let mut seen = [0; 4];
     each(Kind::History, |case @ Case { problem, name, .. }| {
         let Task::History(all) = &problem.task else { panic!("{name}") };
@@ -352,7 +352,7 @@ fn histories() {
 }
 
 #[test]
-fn raft_logs() {
+fn raft_log_grading_matches_the_oracle() {
     let mut figures_8 = 0;
     each(Kind::RaftLogs, |case @ Case { problem, name, .. }| {
         let Task::RaftLogs(terms) = &problem.task else { panic!("{name}") };
@@ -388,7 +388,7 @@ fn raft_logs() {
 /// Grades "construct a run" problems. The candidate answers are every model solution and the runs generated
 /// for other problem kinds, each with and without its last message.
 #[test]
-fn constructions() {
+fn constructed_run_grading_matches_the_oracle() {
     let ladder = Vec::from_iter((1..=10).map(|seed| Problem::generate(Kind::Construct, Size::Medium, seed)));
     let keys = ladder.iter().map(|problem| match problem.key() {
         Answer::Run(run) => run,

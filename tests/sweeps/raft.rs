@@ -144,7 +144,7 @@ impl Monitor {
 }
 
 #[test]
-fn right_raft_is_safe_under_all_faults_together_and_recovers() {
+fn correct_raft_is_safe_and_recovers_under_combined_faults() {
     let (mut elections, mut overwrites, mut reads, mut retried) = (0, 0, 0, 0);
     for seed in 0..1_000 {
         let (spec, mut monitor) = (stormy(seed, "none"), Monitor::default());
@@ -167,7 +167,7 @@ fn right_raft_is_safe_under_all_faults_together_and_recovers() {
 }
 
 #[test]
-fn the_same_faults_expose_a_bug_to_the_claims_and_to_the_monitor_alike() {
+fn claims_and_monitor_both_detect_a_planted_bug() {
     let (mut lost, mut stale) = (0, 0);
     for seed in 0..100 {
         let (spec, mut monitor) = (stormy(seed, "no-log-check"), Monitor::default());
@@ -235,7 +235,7 @@ fn the_search_finds_each_bug() {
 }
 
 #[test]
-fn right_raft_survives_the_whole_search() {
+fn search_finds_no_violation_in_correct_raft() {
     let (result, states) = search(&raft(&[]));
     // An empty reason would mean that the search stopped at its state limit.
     assert!(matches!(&result, Searched::NoneFound(why) if why.contains("skips")), "{result:?}");
@@ -243,14 +243,14 @@ fn right_raft_survives_the_whole_search() {
 }
 
 #[test]
-fn a_no_op_hides_figure_8_only_while_all_entries_travel_together() {
+fn no_op_entry_masks_the_figure_8_bug_only_with_batched_entries() {
     let dials = |entries| [("raft.bug", "old-term-commit"), ("raft.no-op", "on"), ("raft.entries", entries)];
     assert!(matches!(search(&raft(&dials("all"))).0, Searched::NoneFound(_)));
     assert_eq!(counterexample(&dials("one")).0, "leader-completeness");
 }
 
 #[test]
-fn figure_8_is_told() {
+fn figure_8_counterexample_narration_matches_snapshot() {
     expect_test::expect![[r#"
         Vega times out and runs for term 1.
         Lyra votes for Vega in term 1.
@@ -274,7 +274,7 @@ fn figure_8_is_told() {
 
 /// A value that only appears in a preloaded log must not count as a linearizability violation.
 #[test]
-fn a_read_may_return_what_a_preset_log_holds() {
+fn read_of_a_preloaded_log_value_is_linearizable() {
     let spec = raft(&[("raft.logs", "figure-7"), ("raft.clients", "one")]);
     let (mut engine, client) = (spec.start(), NodeId(7));
     // The client is down when its first write is due, so it begins with a read.
@@ -360,7 +360,7 @@ fn a_deposed_leader_answers_no_read() {
 }
 
 #[test]
-fn reads_are_answered_where_a_round_takes_longer_than_the_retries_of_a_client() {
+fn reads_complete_when_latency_exceeds_the_client_retry_interval() {
     for (seed, clients) in (0..20).zip(["one", "two"].into_iter().cycle()) {
         let settings = Settings { assume: [("latency".to_owned(), false)].into(), ..Settings::default() };
         let dials = [

@@ -68,7 +68,7 @@ fn thruster(remedy: Remedy, alone: &IsolatedNode) -> (usize, usize, f64) {
 }
 
 #[test]
-fn each_fault_alone_burns_a_command_twice_and_no_remedy_that_is_one_step_lets_it() {
+fn each_fault_causes_duplicate_execution_unless_deduplication_is_atomic() {
     for alone in &ALONE {
         let (twice, ..) = thruster(Remedy::None, alone);
         assert!(twice > 20, "{} alone: {twice} runs in which a command burned twice", alone.fault);
@@ -100,7 +100,7 @@ fn clients(fault: &str, dials: &[(&str, i64)], mut look: impl FnMut(u64, &Trace,
 }
 
 #[test]
-fn loss_alone_hangs_the_naive_client_and_the_careful_one_returns_in_every_run() {
+fn packet_loss_hangs_the_naive_client_but_not_the_careful_one() {
     const P: f64 = 0.1;
     let calm = [("reliable.duplicate", 0), ("reliable.reorder", 0), ("reliable.corrupt", 0)];
     let dials = [&[("reliable.loss", 100_000)][..], &calm].concat();
@@ -139,7 +139,7 @@ fn ends(trace: &Trace, node: NodeId) -> impl Iterator<Item = &str> {
 }
 
 #[test]
-fn every_crash_point_of_a_burn_has_been_tried() {
+fn only_atomic_deduplication_survives_every_crash_point() {
     // For each mitigation: whether a single crash can cause a duplicate burn, and whether it can cause an
     // acknowledged command never to run.
     let expected =

@@ -34,7 +34,7 @@ fn took(trace: &Trace) -> Option<Duration> {
 }
 
 #[test]
-fn with_latency_alone_a_loop_takes_a_round_trip_a_call_and_the_others_take_one() {
+fn sequential_calls_take_n_round_trips_and_concurrent_or_batched_take_one() {
     let held = ["bandwidth", "transport-cost"];
     for sensors in [1, 5, 40] {
         let of = |asks| {
@@ -50,7 +50,7 @@ fn with_latency_alone_a_loop_takes_a_round_trip_a_call_and_the_others_take_one()
 }
 
 #[test]
-fn on_a_slow_line_each_byte_takes_its_time_and_json_has_four_times_as_many() {
+fn transfer_time_scales_with_size_and_json_is_over_four_times_larger() {
     let bytes = |engine: &Engine| -> usize {
         engine.trace().message_ids().map(|message| engine.trace().payload(message).len()).sum()
     };
@@ -67,7 +67,7 @@ fn on_a_slow_line_each_byte_takes_its_time_and_json_has_four_times_as_many() {
 }
 
 #[test]
-fn what_the_processors_spend_falls_with_the_messages_and_with_their_bytes() {
+fn processor_energy_falls_with_fewer_and_smaller_messages() {
     // Count only processor energy: 5 W while encoding and decoding.
     let spent = |asks, codec| {
         let engine = run(asks, codec, 50, &[], &[("transport-cost.radio", 0)], 1);
@@ -85,7 +85,7 @@ fn what_the_processors_spend_falls_with_the_messages_and_with_their_bytes() {
 }
 
 #[test]
-fn what_is_lost_is_asked_for_again_and_in_the_end_all_is_read() {
+fn lost_requests_are_retried_until_all_sensors_are_read() {
     for asks in [IN_TURN, AT_ONCE, BATCH] {
         let mut late = 0;
         for seed in 0..1_000 {

@@ -29,7 +29,7 @@ fn runs(dials: &[(&str, i64)], mut look: impl FnMut(u64, &Trace)) {
 }
 
 #[test]
-fn a_local_call_has_two_outcomes_over_all_runs_and_a_remote_one_four() {
+fn local_calls_have_two_outcomes_and_remote_calls_four() {
     let mut local: BTreeMap<&str, u32> = BTreeMap::new();
     let mut remote: BTreeMap<Outcome, u32> = BTreeMap::new();
     runs(&[], |seed, trace| {
@@ -57,7 +57,7 @@ fn a_local_call_has_two_outcomes_over_all_runs_and_a_remote_one_four() {
 }
 
 #[test]
-fn the_outcomes_come_as_often_as_their_closed_forms_say() {
+fn outcome_frequencies_match_closed_form_probabilities() {
     const LOSS: f64 = 0.2;
     let dials = [("reliable.loss", 200_000), ("reliable.duplicate", 0)];
     // Outcome counts per caller for the first two rounds, before the crash.

@@ -48,7 +48,7 @@ fn more(one: &[f64], other: &[f64]) -> f64 {
 }
 
 #[test]
-fn each_remedy_raises_goodput_in_the_illness_and_after_it_and_hedging_lowers_it() {
+fn every_mitigation_except_hedging_raises_goodput() {
     let none = of_all(0, 10, served_from(4));
     let after = of_all(0, 10, served_from(12));
     for (remedy, what) in
@@ -63,7 +63,7 @@ fn each_remedy_raises_goodput_in_the_illness_and_after_it_and_hedging_lowers_it(
 }
 
 #[test]
-fn hedging_lowers_the_slowest_percent_where_there_is_little_to_do_and_raises_it_where_there_is_much() {
+fn hedging_cuts_tail_latency_at_low_load_but_hurts_at_high_load() {
     let slowest = |remedy, load| {
         let took = |trace: &Trace| {
             let all = times(trace, "ask", "served").into_iter();
@@ -92,7 +92,7 @@ fn hedging_lowers_the_slowest_percent_where_there_is_little_to_do_and_raises_it_
 }
 
 #[test]
-fn a_hedge_goes_to_another_backend_and_only_after_its_time() {
+fn hedged_request_goes_to_another_backend_after_the_delay() {
     let mut hedges = 0;
     for sends in of_all(6, 10, |trace| {
         let sends = trace.message_ids().filter_map(|message| Some((message, trace.sent(message)?)));

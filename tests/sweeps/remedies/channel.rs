@@ -91,7 +91,7 @@ fn is_safe(came: &Came) -> bool {
 }
 
 #[test]
-fn without_an_attacker_every_guard_does_the_same() {
+fn all_protection_levels_behave_alike_without_an_attacker() {
     for guard in [Guard::None, Guard::Tag, Guard::Window, Guard::Encryption] {
         let mut engine = Engine::new(Arc::new(setup(guard, &[])));
         finish(&mut engine);
@@ -103,7 +103,7 @@ fn without_an_attacker_every_guard_does_the_same() {
 }
 
 #[test]
-fn without_a_guard_commands_are_forged_and_repeated() {
+fn unprotected_commands_can_be_forged_and_replayed() {
     let (mut broken, mut forged) = (0, 0);
     runs(Guard::None, |_, _, came| {
         broken += usize::from(!is_safe(came));
@@ -114,7 +114,7 @@ fn without_a_guard_commands_are_forged_and_repeated() {
 }
 
 #[test]
-fn a_tag_keeps_out_forgeries_and_not_replays() {
+fn authentication_tag_stops_forgeries_but_not_replays() {
     let mut repeated = 0;
     runs(Guard::Tag, |seed, _, came| {
         let told = u64::from(MILLIS) * came.burns.len() as u64;
@@ -126,7 +126,7 @@ fn a_tag_keeps_out_forgeries_and_not_replays() {
 }
 
 #[test]
-fn a_window_keeps_out_replays_too_and_encryption_what_the_attacker_learns() {
+fn replay_window_stops_replays_and_encryption_hides_contents() {
     for guard in [Guard::Window, Guard::Encryption] {
         let (mut done, mut forged, mut replayed) = (0, 0, 0);
         runs(guard, |seed, engine, came| {
@@ -151,7 +151,7 @@ fn a_window_keeps_out_replays_too_and_encryption_what_the_attacker_learns() {
 }
 
 #[test]
-fn counters_outlive_a_crash_of_either_end() {
+fn replay_counters_survive_a_crash_of_either_end() {
     for guard in [Guard::Window, Guard::Encryption] {
         let mut setup = setup(guard, &["secure"]);
         for (node, after) in [(COMMANDER, 450), (THRUSTER, 750), (THRUSTER, 1_350)] {

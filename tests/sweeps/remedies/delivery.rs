@@ -85,7 +85,7 @@ fn at_most_once_loses_at_least_once_doubles_and_effectively_once_does_neither() 
 }
 
 #[test]
-fn under_wild_faults_each_policy_keeps_its_promise_in_every_run() {
+fn each_policy_keeps_its_guarantee_under_heavy_faults() {
     let wild = [("reliable", false), ("pauses", false), ("crashes", false)];
     let dials = [
         ("delivery.crash", 0),
@@ -122,7 +122,7 @@ fn every_crash_point(policy: i64) -> (Fates, u32) {
 }
 
 #[test]
-fn every_crash_point_has_been_tried() {
+fn each_policy_keeps_its_guarantee_at_every_crash_point() {
     let (most, runs) = every_crash_point(AT_MOST_ONCE);
     assert!(runs > 100, "{runs} crash points");
     assert!(most.doubled == 0 && most.lost > 0, "{most:?}");

@@ -33,7 +33,7 @@ fn pings_and_alarms(trace: &Trace) -> (usize, usize) {
 }
 
 #[test]
-fn at_equal_delay_those_that_learn_raise_fewer_false_alarms() {
+fn adaptive_detectors_raise_fewer_false_alarms_at_equal_detection_delay() {
     let curves: Vec<Vec<Point>> = detectors::ALL
         .iter()
         .zip(LADDERS)
@@ -52,7 +52,7 @@ fn at_equal_delay_those_that_learn_raise_fewer_false_alarms() {
 }
 
 #[test]
-fn the_measures_count_what_the_trace_holds() {
+fn detector_metrics_match_a_recount_from_the_trace() {
     let (mut total, mut delays) = (0, Duration::ZERO);
     for seed in 0..20 {
         let engine = run(seed, &[]);
@@ -85,7 +85,7 @@ fn the_measures_count_what_the_trace_holds() {
 }
 
 #[test]
-fn without_late_answers_adaptation_starves_except_where_it_backs_off() {
+fn ignoring_late_replies_prevents_adaptation_except_with_backoff() {
     let alarms = |detector, late| {
         let engine = run(3, &[("detector", detector), ("late", late)]);
         pings_and_alarms(engine.trace()).1
@@ -98,7 +98,7 @@ fn without_late_answers_adaptation_starves_except_where_it_backs_off() {
 }
 
 #[test]
-fn nearly_each_false_alarm_is_a_ping_more() {
+fn most_false_alarms_cost_one_extra_ping() {
     let (mut alarms_all, mut more_all) = (0, 0);
     for seed in 0..50 {
         let rounds = |trace: &Trace| {
@@ -124,7 +124,7 @@ fn nearly_each_false_alarm_is_a_ping_more() {
 }
 
 #[test]
-fn a_longer_way_is_one_long_gap_between_heartbeats() {
+fn latency_increase_causes_only_transient_heartbeat_alarms() {
     for seed in 0..50 {
         let engine = run(seed, &[("detector", 4)]);
         let trace = engine.trace();
