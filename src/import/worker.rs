@@ -1,4 +1,4 @@
-//! The worker's side of the worker protocol: reads what the page sends, and packs the result.
+//! The worker's side of the worker protocol: parses the files that the page sends, and encodes the result.
 
 use lightcone_engine::base::reserve_heap;
 use lightcone_formats::worker_protocol::{Ask, Read, pack_figure, pack_log};
@@ -7,7 +7,8 @@ use lightcone_formats::{BadLog, Import, notation};
 use crate::readers::packet_capture;
 use crate::{ALL, LogFile, Text, finish, read_files};
 
-/// Reads a file as it was asked to, and packs what came of it. This is the side of the worker.
+/// Handles one request in the worker: parses `file` as the encoded request `asked` specifies, and returns the
+/// encoded reply.
 ///
 /// # Example
 /// ```
@@ -23,13 +24,14 @@ pub fn answer(asked: &[u8], file: impl AsRef<[u8]>) -> Vec<u8> {
     match postcard::from_bytes(asked) {
         Ok(Ask::Log(options, files)) => {
             let read = read_files(&apart(&files, file.as_ref()), &options);
-            // What follows can have its memory, which is quicker than memory that was never used.
+            // Free the file so that its memory is reused, which is faster than touching new memory.
             drop(file);
             pack_log(finish(read, &options).map(titled))
         }
         Ok(Ask::Figure) => {
             let text = String::from_utf8_lossy(file.as_ref());
-            // Mistakes are those of the text as it was typed, but for times, which are no lanes.
+            // Report errors against the text as typed, unless it has timestamps, which would be mistaken for
+            // lanes.
             let own = Text::new(&text);
             pack_figure(packet_capture::read(&own).or_else(|mistakes| match own.without_times() {
                 Some(_) => Err(mistakes),
@@ -40,7 +42,7 @@ pub fn answer(asked: &[u8], file: impl AsRef<[u8]>) -> Vec<u8> {
     }
 }
 
-/// The files that lie one behind the other.
+/// Splits concatenated bytes into files, given each file's name and length.
 fn apart<'a>(files: &'a [(String, usize)], mut bytes: &'a [u8]) -> Vec<LogFile<'a>> {
     let one = |(name, length): &'a (String, usize)| {
         let (own, rest) = bytes.split_at((*length).min(bytes.len()));
@@ -50,7 +52,7 @@ fn apart<'a>(files: &'a [(String, usize)], mut bytes: &'a [u8]) -> Vec<LogFile<'
     files.iter().map(one).collect()
 }
 
-/// Names the format by its title, since the page has no catalogue of formats.
+/// Replaces the format's ID with its display name, since the page has no list of formats.
 fn titled(Import { format, executions }: Import) -> Read {
     let title = ALL.iter().find(|known| known.id == format).map_or(format, |known| known.title);
     Read { format: title.to_owned(), executions }

@@ -1,41 +1,46 @@
-//! Types of the standard library whose names a learner may use as well, such as `Entry` or `Duration`.
+//! Standard library types whose names a learner may also use for their own types, such as `Entry` or
+//! `Duration`.
 //!
-//! Inside they have the prefix `std::`, which no declared type has. Messages leave it out.
+//! Internally these names have the prefix `std::`, which no user-defined type can have. Diagnostics omit the
+//! prefix.
 
 pub(crate) const STRING: &str = "std::String";
-/// Its values are whole numbers.
+/// The internal name of `char`, whose values are represented as integers.
 pub(crate) const CHAR: &str = "std::char";
 pub(crate) const FLOAT: &str = "std::f64";
-/// Its values are the `f64`s that an `f32` can hold.
+/// The internal name of `f32`, whose values are stored as `f64`s rounded to `f32` precision.
 pub(crate) const FLOAT32: &str = "std::f32";
-/// Its values are whole numbers of nanoseconds.
+/// The internal name of `Duration`, whose values are represented as integer nanoseconds.
 pub(crate) const DURATION: &str = "std::Duration";
 pub(crate) const HEAP: &str = "std::BinaryHeap";
 pub(crate) const REVERSE: &str = "std::Reverse";
 pub(crate) const ENTRY: &str = "std::Entry";
 pub(crate) const OCCUPIED: &str = "std::OccupiedEntry";
 pub(crate) const VACANT: &str = "std::VacantEntry";
-/// Its values are the text that was written so far.
+/// The internal name of `fmt::Formatter`, whose value is the text written so far.
 pub(crate) const FORMATTER: &str = "std::Formatter";
 pub(crate) const FORMAT_ERROR: &str = "std::Error";
-/// The value of an error of `parse` is a pair: what `{}` and `{:?}` write.
+/// The internal name of `ParseIntError`. Each parse error is represented as a pair of its `Display` and
+/// `Debug` output.
 pub(crate) const INT_ERROR: &str = "std::ParseIntError";
 pub(crate) const FLOAT_ERROR: &str = "std::ParseFloatError";
 pub(crate) const BOOL_ERROR: &str = "std::ParseBoolError";
-/// The parameter of `range`. Its values are an optional start, an optional end, and whether the end is included.
+/// The parameter type of a collection's `range` method. A value holds an optional start, an optional end, and
+/// whether the end is inclusive.
 pub(crate) const BOUNDS: &str = "std::RangeBounds";
 
-/// The bound `Into<String>`, by its name among the traits of a type parameter.
+/// The name that represents the bound `Into<String>` in a type parameter's list of traits.
 pub(crate) const INTO_STRING: &str = "Into<String>";
 
-/// The type of what was refused, while the rest of the text is surveyed.
+/// The placeholder type of rejected code, used while the rest of the program is scanned for unsupported
+/// features.
 pub(crate) const UNKNOWN: &str = "{unknown}";
 
 pub(crate) struct Builtin {
     pub(crate) name: &'static str,
-    /// How many type parameters it has.
+    /// Number of type parameters.
     pub(crate) params: usize,
-    /// The module from which it must be imported; empty if it needs no `use`.
+    /// The `std` module that the type must be imported from, or an empty string if it needs no `use`.
     pub(crate) module: &'static str,
 }
 
@@ -58,13 +63,13 @@ const ALL: [(&str, usize, &str); 16] = [
     (BOUNDS, 1, "ops"),
 ];
 
-/// The type that a text writes with this name.
+/// Looks up a built-in type by its name in source code.
 pub(crate) fn find(written: &str) -> Option<Builtin> {
     let (name, params, module) = ALL.into_iter().find(|(name, ..)| short(name) == written)?;
     Some(Builtin { name, params, module })
 }
 
-/// A type's name as a text writes it.
+/// Strips the internal `std::` prefix from a type name.
 pub(crate) fn short(name: &str) -> &str {
     name.strip_prefix("std::").unwrap_or(name)
 }

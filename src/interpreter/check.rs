@@ -1,7 +1,7 @@
-//! Checks names and types of function bodies, and makes the code that the machine runs.
+//! Resolves names and checks types in function bodies, and lowers them to the IR that the machine runs.
 //!
-//! Where `rustc` has words for a mistake, they are used. Types are inferred as it does, from top to bottom, and a
-//! method can only be called on what has a type by then.
+//! Errors use `rustc`'s wording where it exists. As in `rustc`, types are inferred from top to bottom, and a
+//! method's receiver must have a known type at the point of the call.
 
 mod call;
 mod cast;
@@ -43,20 +43,21 @@ use crate::value::Value;
 pub(crate) use macros::is_macro;
 pub(crate) use method::absent_method;
 
-/// Reads a text into a program, which has marks if it is for a recorder.
+/// Compiles source code to a program, with coverage markers if `is_marked` is set.
 pub(crate) fn read(text: &str, is_marked: bool) -> Result<Program, Diagnostic> {
     let read = crate::text::parse(text, crate::text::Build::Run).and_then(|file| {
         read_file(&file, is_marked).map_err(|first| crate::survey::complete(first, &file, text))
     });
-    // The parser remembers every text that it was given, for places in messages. They are all numbers by now.
+    // `proc_macro2` retains all parsed source to resolve spans. Free it, since all spans are now line and
+    // column numbers.
     proc_macro2::extra::invalidate_current_thread_spans();
     read
 }
 
-/// Checks a parsed text.
+/// Checks a parsed file and lowers it to a program.
 pub(crate) fn read_file(file: &syn::File, is_marked: bool) -> Result<Program, Diagnostic> {
-    // Stored programs were accepted with anything in an unused `impl Debug` or `impl Display`, and with `Some` or `Ok`
-    // meaning the prelude's variant beside an imported one.
+    // Saved programs must keep compiling. They may have invalid code in an unused `impl Debug` or
+    // `impl Display`, or rely on `Some` or `Ok` meaning the prelude's variant despite an imported one.
     let is_read_leniently = |item: &syn::Item| match item {
         syn::Item::Impl(syn::ItemImpl { trait_: Some((_, path, _)), .. }) => {
             path.segments.last().is_some_and(|last| last.ident == "Debug" || last.ident == "Display")
@@ -93,7 +94,7 @@ pub(crate) fn read_as<'a>(
     for body in &declared.bodies {
         functions.extend(mode.recover(guesses::check(&declared, &mut made, body).map(Some), || None)?);
     }
-    // A survey skips the borrow check, which needs complete functions.
+    // The scan for unsupported features skips the borrow check, which needs complete functions.
     if let Mode::Survey(_) = mode {
         functions.clear();
     }
@@ -114,16 +115,16 @@ pub(crate) fn read_as<'a>(
     })
 }
 
-/// What all functions of a program share.
+/// Tables and state shared by all functions while a program is compiled.
 #[derive(Default)]
 pub(crate) struct Made {
     lambdas: Vec<Lambda>,
     types: Vec<Ty>,
     statics: Vec<Value>,
     templates: Vec<Vec<Piece>>,
-    /// Those marked so far; `None` unless the program is for a recorder.
+    /// The coverage regions created so far, or `None` if coverage is disabled.
     regions: Option<BTreeSet<Region>>,
-    /// Of the function that is being checked.
+    /// The calls and fields used by the function being checked.
     uses: Uses,
     guesses: guesses::Guesses,
     learnt: guesses::Learnt,
@@ -176,37 +177,37 @@ fn function(declared: &Declared<'_>, made: &mut Made, body: &Body<'_>) -> Result
     })
 }
 
-/// An expression with its type.
+/// A lowered expression and its type.
 pub(crate) struct Typed {
     ir: Ir,
     ty: Ty,
 }
 
-/// A closure while its body is read.
+/// The state of a closure whose body is being checked.
 struct Inside {
-    /// How many names were visible before it.
+    /// Number of variables that were in scope before the closure.
     names: usize,
     is_move: bool,
-    /// Outer and inner slot of each variable that it takes along.
+    /// The (outer, inner) slots of each captured variable.
     taken: Vec<(u16, u16)>,
-    /// Its own first slot: those before it are of what is around it.
+    /// The closure's first local slot. Lower slots belong to enclosing scopes.
     first: u16,
-    /// Whether it changes something of what is around it, so that only a `mut` variable can be called.
+    /// Whether the closure mutates a captured variable, and so can only be called through a `mut` binding.
     changes: Cell<bool>,
     gives: Ty,
 }
 
-/// A loop, or a block with a label, while its body is read.
+/// A loop or labelled block whose body is being checked.
 struct Around {
     label: Option<String>,
     id: Label,
-    /// What `break` may give; nothing for `while` and `for`.
+    /// The type of the `break` value, or `None` for `while` and `for`.
     gives: Option<Ty>,
     is_left: bool,
     is_loop: bool,
 }
 
-/// What has to be true of types that may not be known yet.
+/// A deferred trait obligation: `ty` must satisfy the bound `of` once it is inferred.
 struct Pending {
     ty: Ty,
     of: Ty,
@@ -216,30 +217,30 @@ struct Pending {
 pub(crate) struct Checker<'a> {
     declared: &'a Declared<'a>,
     made: &'a mut Made,
-    /// How many types and closures were made before this function.
+    /// The number of types and of closures that were created before this function.
     before: (usize, usize),
-    /// How many expressions are being read within one another.
+    /// The current expression nesting depth.
     depth: usize,
     infer: Infer,
     scope: Scope,
-    /// The function's own block, which may import and declare.
+    /// The function's outermost block, which may contain imports and item declarations.
     body: Option<&'a syn::Block>,
     slots: Vec<Slot>,
-    /// The variables that can be named, the latest last.
+    /// The name and slot of each variable in scope, in declaration order.
     names: Vec<(String, u16)>,
     closures: Vec<Inside>,
-    /// Whether the last closure that was read changes something around it.
+    /// Whether the most recently checked closure mutates a captured variable.
     changes: bool,
-    /// Whether the statement so far has evaluated something that never has a value, as in `f(return)`.
+    /// Whether the current statement has evaluated a diverging expression, as in `f(return)`.
     diverges: bool,
     around: Vec<Around>,
     labels: Label,
     gives: Ty,
     pending: Vec<Pending>,
     selections: traits::Selections,
-    /// Numbers that stand in the text, for the check whether they fit their type.
+    /// The integer literals seen so far, which are range-checked once their types are known.
     literals: Vec<(Ty, i128, Spot)>,
-    /// Constants that are being read, so that one that needs itself is noticed.
+    /// The stack of constants being checked, for detecting cyclic definitions.
     constants: Vec<String>,
 }
 
@@ -268,7 +269,7 @@ impl<'a> Checker<'a> {
         }
     }
 
-    /// A new place in the frame.
+    /// Allocates a variable slot in the stack frame and returns its index.
     fn slot(&mut self, name: &str, ty: &Ty, at: Spot, is_mutable: bool) -> u16 {
         self.slots.push(Slot {
             name: name.to_owned(),
@@ -281,7 +282,7 @@ impl<'a> Checker<'a> {
         (self.slots.len() - 1) as u16
     }
 
-    /// A place for a value without a name.
+    /// Allocates a slot for a temporary value.
     fn temp(&mut self, ty: &Ty) -> u16 {
         self.slot("", ty, Spot::default(), true)
     }
@@ -303,7 +304,8 @@ impl<'a> Checker<'a> {
         self.declared.world.has(&self.infer.full(ty), of, &self.scope.traits)
     }
 
-    /// In a survey, notes a mistake and goes on with an expression that fits what is wanted.
+    /// When scanning for unsupported features, records an error and substitutes a placeholder that fits the
+    /// expected type. Otherwise returns `done` unchanged.
     fn recover(&self, done: Result<Typed, Diagnostic>, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
         self.declared.mode.recover(done, || {
             let is_known = want.is_some_and(|want| !matches!(self.look(want), Ty::Var(_)));
@@ -311,7 +313,7 @@ impl<'a> Checker<'a> {
         })
     }
 
-    /// A type that the text writes, where `_` stands for what is to be found out.
+    /// Resolves a type annotation, replacing each `_` with a fresh inference variable.
     fn written(&mut self, ty: &syn::Type) -> Result<Ty, Diagnostic> {
         let ty = self.declared.ty(ty, &self.scope)?;
         Ok(ty.map(&mut |it| match it {
@@ -320,7 +322,7 @@ impl<'a> Checker<'a> {
         }))
     }
 
-    /// Settles all that was left open, and makes every type final.
+    /// Resolves all pending obligations, finalises the inferred types, and returns the function's slots.
     fn finish(mut self) -> Result<Vec<Slot>, Diagnostic> {
         let settled = self.settle_all();
         self.infer.check_size(None, Spot::default)?;
@@ -354,7 +356,7 @@ impl<'a> Checker<'a> {
     }
 }
 
-/// Where an expression begins.
+/// Returns the source position at which an expression starts.
 pub(crate) fn start(of: &syn::Expr) -> Spot {
     use syn::Expr::*;
     let path =
@@ -411,7 +413,7 @@ pub(crate) fn start(of: &syn::Expr) -> Spot {
     }
 }
 
-/// An expression without the brackets around it.
+/// Strips the parentheses around an expression.
 fn bare(mut of: &syn::Expr) -> &syn::Expr {
     loop {
         of = match of {
@@ -422,7 +424,7 @@ fn bare(mut of: &syn::Expr) -> &syn::Expr {
     }
 }
 
-/// How a message names a place, as `self.clock[_]`.
+/// Formats a place expression for a diagnostic, such as `self.clock[_]`.
 fn words(of: &syn::Expr) -> String {
     match bare(of) {
         syn::Expr::Path(path) => {
@@ -439,11 +441,12 @@ fn words(of: &syn::Expr) -> String {
     }
 }
 
-/// What is said where whole lists are compared, which a beginner takes for a comparison of all their items.
+/// Help text for comparisons of whole lists, which beginners expect to be element-wise.
 const LISTS: &str =
     "whole lists compare like words, by the first items that differ: go through the items one by one";
 
-/// "did you mean …?", if a known word is near to a mistyped one, by the measure that `rustc` has.
+/// Returns a "did you mean …?" hint for the closest known name within `rustc`'s edit distance threshold, or
+/// an empty string.
 pub(crate) fn nearest<'w>(word: &str, known: impl IntoIterator<Item = &'w str>) -> String {
     let near = known
         .into_iter()
@@ -452,7 +455,7 @@ pub(crate) fn nearest<'w>(word: &str, known: impl IntoIterator<Item = &'w str>) 
     near.min().map_or_else(String::new, |(_, it)| format!("did you mean `{it}`?"))
 }
 
-/// How many letters are missing, too many or wrong.
+/// Returns the Levenshtein distance between two strings.
 fn distance(a: &str, b: &str) -> usize {
     let mut row: Vec<usize> = (0..=b.len()).collect();
     for (i, x) in a.bytes().enumerate() {

@@ -1,26 +1,28 @@
-//! An interpreter for a beginner's subset of Rust, which `docs/exercises.md` describes.
+//! An interpreter for a beginner's subset of Rust, described in `docs/exercises.md`.
 //!
-//! Types, moves and borrows are checked before anything runs, and integer overflow panics. An accepted text behaves as it does
-//! when `rustc` compiles it; anything unsupported is refused with a [`Diagnostic`] that has line and column.
+//! Types, moves and borrows are checked before anything runs, and integer overflow panics. An accepted
+//! program behaves as it would if compiled by `rustc`. Anything unsupported is rejected with a [`Diagnostic`]
+//! that gives the line and column.
 //!
-//! [`Program::read`] checks a text, [`Program::demand`] checks that it has the required signatures, and [`Program::call`] calls a
-//! function with [`Value`]s. Each call has a budget of [`STEPS`] and no access to the host; what it prints is kept for
-//! [`Program::take_printed`]. [`run_tests`] runs the text's `#[test]` functions.
+//! [`Program::read`] compiles source code, [`Program::demand`] checks that it has the required signatures,
+//! and [`Program::call`] calls a function with [`Value`]s. Each call has a budget of [`STEPS`] and no access
+//! to the host; its output is buffered for [`Program::take_printed`]. [`run_tests`] runs the program's
+//! `#[test]` functions.
 //!
-//! | module | job |
+//! | Module | Purpose |
 //! |---|---|
-//! | `text` | limits of length and nesting, unbalanced brackets, `cfg` and inline modules, before `syn` parses the text |
-//! | `items`, `declarations`, `impls` | declared types, functions, constants and implementations of traits |
-//! | `check`, `types`, `ir` | name resolution, type inference, and the code that runs |
-//! | `survey` | all that a refused text uses and the interpreter lacks |
-//! | `flow` | moves and borrows |
+//! | `text` | length and nesting limits, unbalanced brackets, `cfg` and inline modules, before parsing with `syn` |
+//! | `items`, `declarations`, `impls` | declared types, functions, constants and trait implementations |
+//! | `check`, `types`, `ir` | name resolution, type inference, and the intermediate representation (IR) |
+//! | `survey` | a list of all unsupported features that a rejected program uses |
+//! | `flow` | move and borrow checking |
 //! | `std.txt`, `library`, `builtin`, `natives` | the supported part of the standard library |
 //! | `machine`, `iter`, `value` | execution |
-//! | `shape` | a declared type as a plain tree, to store, send and show its values |
+//! | `shape` | type descriptions for storing, sending and displaying values |
 //! | `outline` | the call graph |
-//! | `coverage` | the lines that a call runs |
+//! | `coverage` | the lines that a call executes |
 //! | `ledger` | the cost of calls, and cached results of slow ones |
-//! | `harness` | the learner's `#[test]` functions |
+//! | `harness` | the runner for the learner's `#[test]` functions |
 
 // The tests of this package are native. Those for WebAssembly are in `tests/web`.
 #![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]

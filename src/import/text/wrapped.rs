@@ -1,8 +1,8 @@
-//! A log in what others put around its lines: objects behind what a collector writes, texts within objects, and records that a
-//! language prints, on one line or over several.
+//! Unwraps log lines: JSON objects after a collector's prefix, text inside JSON objects, and single- or
+//! multi-line records printed by a programming language.
 //!
-//! Each way gives the same log with one layer less, line by line, so that lines keep their numbers. It is tried where a
-//! file tells nothing as it stands. Must not know what a log says.
+//! Each strategy removes one layer and preserves line numbers. Unwrapping is tried when a file yields no
+//! events as it is. Must not depend on the log's content.
 
 use serde_json::{Map, Value};
 
@@ -10,13 +10,13 @@ use super::literal_parser::{self, Item};
 use super::{Part, Text, times};
 use crate::readers::guess::{rows, vector_clock_lines};
 
-/// How many lines are looked at to see whether something is around them.
+/// Number of lines sampled to detect a wrapper around each log line.
 const LINES_TRIED: usize = 50;
 
-/// Over how many lines a record may go.
+/// Maximum number of lines that are joined into one record.
 const MAX_JOINED: usize = 200;
 
-/// The log with one layer less, in each way that fits most of its lines.
+/// Yields the log with one layer of wrapping removed, once for each strategy that applies.
 pub(crate) fn layers<'a>(text: &Text<'a>) -> impl Iterator<Item = Text<'a>> {
     let ways: [fn(&str) -> Option<String>; 4] = [object_behind, record, rows::said, behind_level];
     let fits = move |way: &fn(&str) -> Option<String>| {
@@ -32,7 +32,8 @@ pub(crate) fn layers<'a>(text: &Text<'a>) -> impl Iterator<Item = Text<'a>> {
     joined(text).into_iter().chain(ways.into_iter().filter(fits).map(of))
 }
 
-/// Whether most lines are records with a vector clock in them, which say more than their words do.
+/// Returns whether most lines are printed records with a vector clock field, which is more informative than
+/// their text.
 pub(crate) fn holds_clocks(text: &Text<'_>) -> bool {
     let lines = Part::whole(text).lines().map(|(_, line)| line).filter(|line| !line.trim().is_empty());
     let has_clock = |line: &&str| {
@@ -49,13 +50,14 @@ pub(crate) fn holds_clocks(text: &Text<'_>) -> bool {
     lines.len() > 1 && lines.iter().filter(|line| has_clock(line)).count() * 2 > lines.len()
 }
 
-/// Records and reports over several lines, each on its first.
+/// Joins each multi-line record or report onto its first line. Returns `None` if there are none.
 fn joined<'a>(text: &Text<'a>) -> Option<Text<'a>> {
-    // `taken` lines belong to the last record, and are made up for by empty ones behind it.
+    // `taken` counts the lines of the current record. Blank lines are added after it to preserve line
+    // numbers.
     let (mut whole, mut taken, mut depth, mut has_first) = (String::new(), 0, 0_usize, false);
     let mut is_joined = false;
     for (_, line) in Part::whole(text).lines() {
-        // What is further in belongs to what stands above, as .NET and Erlang print it.
+        // An indented line continues the previous one, as in .NET and Erlang logs.
         let is_report = line.strip_prefix("    ").is_some_and(|text| !text.trim_start().starts_with('{'));
         let is_within = is_report && has_first;
         if (depth > 0 || is_within) && taken < MAX_JOINED {
@@ -86,8 +88,8 @@ fn joined<'a>(text: &Text<'a>) -> Option<Text<'a>> {
     is_joined.then(|| text.with_whole(whole))
 }
 
-/// An object of JSON at the end of a line. Before it may stand the name of a container or a pod, which is that of the host if
-/// there is no other; or when it was written, and what happened.
+/// Extracts the JSON object at the end of a line, and adds the prefix to it as fields. The prefix may be a
+/// container or pod name, which serves as a fallback host, or a timestamp and text.
 fn object_behind(line: &str) -> Option<String> {
     let (before, _) = line.split_once("{\"")?;
     let object = line[before.len()..].trim_end();
@@ -108,15 +110,16 @@ fn object_behind(line: &str) -> Option<String> {
     Some(format!("{{{}{}", added.collect::<String>(), &object[1..]))
 }
 
-/// `INFO:ann:sent m1`, as Python's `logging` writes lines if nobody tells it otherwise.
+/// Strips the level from a line in the default format of Python's `logging`, such as `INFO:ann:sent m1`.
 fn behind_level(line: &str) -> Option<String> {
     let (level, rest) = line.split_once(':')?;
     let (logger, text) = rest.split_once(':').filter(|_| vector_clock_lines::LEVELS.contains(&level))?;
-    // Whoever logs without a name does so at the root.
+    // `root` is the default logger, not a host.
     Some(if logger == "root" { text.to_owned() } else { format!("{logger} {text}") })
 }
 
-/// A record with named fields as an object of JSON: `Event { node: "a", clock: {"a": 1} }`, `Event(node='a')`, `{:node :a}`.
+/// Converts a printed record, such as `Event { node: "a", clock: {"a": 1} }`, `Event(node='a')` or
+/// `{:node :a}`, to a JSON object.
 fn record(line: &str) -> Option<String> {
     if line.trim_start().starts_with('{') && rows::is_object(line) {
         return None;
@@ -144,7 +147,7 @@ fn fields(items: Vec<Item>) -> Map<String, Value> {
     for item in items {
         let (name, value) = match (word.take(), item) {
             (_, Item::Pair(name, value)) => (name, *value),
-            // `:node "a"` has nothing between the two.
+            // `:node "a"` has no separator between key and value.
             (Some(name), value) => (name, value),
             (None, item) => {
                 word = if let Item::Word(name, _) = item { Some(name) } else { None };
@@ -163,7 +166,7 @@ fn value_of(name: &str, item: &Item) -> Value {
         Item::Pair(..) | Item::Group(_) => None,
     };
     let list = match item {
-        // A clock is read as it was printed.
+        // Keep a clock as text, for the clock parser.
         Item::Group(items) if !rows::names_clock(name) => items.iter().map(word).collect::<Option<Vec<_>>>(),
         _ => None,
     };

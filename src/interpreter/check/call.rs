@@ -1,4 +1,4 @@
-//! Calls of functions.
+//! Type checking and lowering of function calls.
 
 use syn::Expr;
 
@@ -15,7 +15,7 @@ use crate::library::{Code, Signature};
 use crate::machine::dispatch::dispatch;
 use crate::types::{Name, Ty};
 
-/// Methods whose result may have other references than what they are called on.
+/// Methods whose result may hold different references from those in the receiver.
 const MAPPINGS: [&str; 12] = [
     "and_then",
     "cloned",
@@ -31,15 +31,15 @@ const MAPPINGS: [&str; 12] = [
     "scan",
 ];
 
-/// A signature with fresh types for its type parameters.
+/// A function signature instantiated with fresh inference variables for its type parameters.
 pub(super) struct Instance {
     pub(super) params: Vec<Ty>,
     pub(super) gives: Ty,
-    /// What it is called on.
+    /// The `Self` type of a method or associated function.
     on: Ty,
-    /// What its type parameters stand for.
+    /// The types substituted for the signature's type parameters.
     types: Vec<Ty>,
-    /// The type that is compared or converted, if one is.
+    /// The type with an ordering, equality or `Into` bound, if the signature has one.
     key: Option<Ty>,
 }
 
@@ -89,7 +89,8 @@ impl Checker<'_> {
         }
     }
 
-    /// Whether an expression is a reference, as far as can be seen without settling its type.
+    /// Returns whether an expression is evidently a reference (`&x` or a variable of reference type), without
+    /// type-checking it.
     pub(super) fn is_lent(&mut self, arg: &Expr) -> bool {
         let Expr::Path(path) = bare(arg) else { return matches!(bare(arg), Expr::Reference(_)) };
         let slot = path.path.get_ident().and_then(|name| self.variable(&name.to_string()));
@@ -99,7 +100,7 @@ impl Checker<'_> {
         })
     }
 
-    /// The value that `Default` gives.
+    /// Lowers `Default::default()` for the type `ty`.
     pub(super) fn default_of(&mut self, ty: &Ty, at: Spot) -> Result<Typed, Diagnostic> {
         self.ask(ty, "Default", at);
         let id = self.type_id(ty);
@@ -115,7 +116,7 @@ impl Checker<'_> {
         types.collect()
     }
 
-    /// What stands in `::<…>` behind a variant, as in `None::<u64>`.
+    /// Applies the explicit type arguments on a variant, as in `None::<u64>`.
     pub(super) fn told_types(&mut self, of: &Ty, path: &syn::Path) -> Result<(), Diagnostic> {
         if let (Ty::Named(_, args), 1) = (of, path.segments.len()) {
             let written = self.turbofish(path.segments.last().map(|it| &it.arguments))?;
@@ -126,7 +127,7 @@ impl Checker<'_> {
         Ok(())
     }
 
-    /// Calls a variable or field that holds a closure.
+    /// Checks a call of a closure stored in a variable or field.
     fn call_value(&mut self, of: &Expr, args: &[&Expr], at: Spot) -> Result<Typed, Diagnostic> {
         let placed = self.place(of)?;
         let mut ty = self.known(&placed.ty, at)?;
@@ -180,7 +181,8 @@ impl Checker<'_> {
     ) -> Result<Instance, Diagnostic> {
         let mut names: Vec<Name> = of.generics.clone();
         let mut types: Vec<Ty> = names.iter().map(|_| self.infer.fresh()).collect();
-        // What is written in `::<…>` are the function's own parameters, which come last; closures have none here.
+        // The turbofish gives the function's own type parameters, which come last. Closure types are not
+        // among them here.
         let own = names.iter().filter(|name| !name.starts_with("impl ")).count() - of.own;
         let is_own = |nth: usize| match of.code {
             Code::Own(id) if turbofish.len() > of.own => self.declared.bodies[id as usize]
@@ -201,7 +203,7 @@ impl Checker<'_> {
         let this = of.on.as_ref().map_or_else(Ty::unit, |ty| fill(ty, &names, &types));
         if let Some(on) = on {
             self.infer.unify(&this, on);
-            // The block for arrays knows the items as T.
+            // In the library's `impl` block for arrays, `T` is the element type.
             let is_of_arrays = matches!(of.code, Code::Native(_, name) if name.starts_with("Array::"));
             if let (Ty::Array(items, _), Some(place), true) =
                 (self.look(on), names.iter().position(|it| &**it == "T"), is_of_arrays)
@@ -222,7 +224,8 @@ impl Checker<'_> {
         Ok(Instance { params, gives, on: this, types, key })
     }
 
-    /// Calls a function. `receiver` is what stands before the point.
+    /// Checks and lowers a call to a resolved function. `receiver` is the expression before the dot in a
+    /// method call.
     #[expect(clippy::too_many_arguments, reason = "each is a different part of one call")]
     pub(super) fn call_function(
         &mut self,
@@ -244,7 +247,7 @@ impl Checker<'_> {
             rest = &params[1..];
         }
         self.count(args.len(), rest.len(), what, at)?;
-        // What is wanted helps with what is made from nothing, such as `collect()`.
+        // Use the expected type to infer an unconstrained result, such as that of `collect()`.
         if let (Some(want), Ty::Var(_)) = (want, self.look(gives))
             && !matches!(self.look(want), Ty::Never | Ty::Var(_) | Ty::Slice(_) | Ty::Str)
             && !want.is("Each")
@@ -256,7 +259,7 @@ impl Checker<'_> {
         }
         let first = ready.len();
         ready.resize_with(first + args.len(), || None);
-        // Closures come last, when the other arguments have said what they are given.
+        // Check closures last, once the other arguments have determined their parameter types.
         for is_closure in [false, true] {
             for (place, (arg, ty)) in args.iter().zip(rest).enumerate() {
                 let is_late = matches!(bare(arg), Expr::Closure(_)) || matches!(self.look(ty), Ty::Fn(..));
@@ -279,14 +282,15 @@ impl Checker<'_> {
         let args = ready.into_iter().flatten().collect();
         let ir = self.invoke(of, args, &instance, &gives, at)?;
         if of.gives == Ty::Never {
-            // Tells the borrow check that nothing follows.
+            // Tell the borrow checker that the call never returns.
             let stop = Ir::Stop(Box::new(Diagnostic::running(at, "entered unreachable code")));
             return Ok(Typed { ir: Ir::Block(vec![ir, stop], Vec::new()), ty: gives });
         }
         Ok(Typed { ir, ty: gives })
     }
 
-    /// Lets the wanted type coerce an argument: `let b: Box<&str> = Box::new(&string)`.
+    /// Propagates the expected type so that reference arguments can be coerced, as in
+    /// `let b: Box<&str> = Box::new(&string)`.
     fn expect_references(&mut self, gives: &Ty, want: &Ty, params: &[Ty], args: &[&Expr]) {
         let (Ty::Named(name, parts), Ty::Named(other, wanted)) = (gives, self.look(want)) else { return };
         for (part, wanted) in parts.iter().zip(&wanted).filter(|_| *name == other) {
@@ -298,7 +302,7 @@ impl Checker<'_> {
         }
     }
 
-    /// Refuses a missing name that may come from `use …::*` of a module whose contents are unknown.
+    /// Returns an "unsupported" error if an unresolved name may come from a glob import of an unknown module.
     pub(super) fn of_unknown_glob(&self, name: &str, at: Spot) -> Option<Diagnostic> {
         let world = &self.declared.world;
         let is_known = |glob: &String| {
@@ -308,7 +312,7 @@ impl Checker<'_> {
         (!globs.all(is_known)).then(|| Diagnostic::unsupported(at, &format!("`{name}`"), ""))
     }
 
-    /// Where a function of the standard library is called.
+    /// Creates the call-site metadata for a standard library function.
     pub(super) fn site(&mut self, at: Spot, on: &Ty, gives: &Ty, name: &'static str) -> Site {
         let spare = if name == "Iter::peek" { self.temp(gives) } else { 0 };
         Site {
@@ -323,7 +327,7 @@ impl Checker<'_> {
         }
     }
 
-    /// The call itself, its arguments being ready.
+    /// Builds the IR for a call whose arguments are already lowered.
     pub(super) fn invoke(
         &mut self,
         of: &Signature,
@@ -371,10 +375,10 @@ impl Checker<'_> {
         })
     }
 
-    /// What the value of a call may refer to, by the rules that `rustc` has for lifetimes that are not written down.
+    /// Determines which arguments a call's result may borrow from, using `rustc`'s lifetime elision rules.
     fn holds(&self, of: &Signature, gives: &Ty) -> Holds {
         let is_lazy = |ty: &Ty| matches!(ty, Ty::Fn(..)) || matches!(ty, Ty::Named(name, _) if is_lazy(name));
-        // Elsewhere a `&str` may be one that lives for ever.
+        // Outside the string methods, a `&str` may be `'static`.
         let is_of_text = matches!(of.code, Code::Native(_, name) if name.starts_with("str::") || name.starts_with("String::"));
         let lends = |ty: &Ty| matches!(ty, Ty::Ref(_, to) if is_of_text || **to != Ty::Str) || is_lazy(ty);
         let gives = self.infer.full(gives);
@@ -401,7 +405,7 @@ impl Checker<'_> {
     }
 }
 
-/// Whether it is a method of a map or a set, whose references may be to keys.
+/// Returns whether this is a map or set method, whose reference parameters may be lookup keys.
 fn is_keyed(of: &Signature) -> bool {
     matches!(of.code, Code::Native(_, name) if name.starts_with("BTree") || name.starts_with("Hash"))
 }
@@ -410,7 +414,7 @@ fn is_vec_from(path: &syn::Path) -> bool {
     path.segments.len() == 2 && path.segments[0].ident == "Vec" && path.segments[1].ident == "from"
 }
 
-/// What is lent is cloned by `Vec::from`: the same as `list.to_vec()`.
+/// Rewrites `Vec::from(list)` on a borrowed list as the equivalent `list.to_vec()`.
 fn to_vec(list: &Expr, path: &syn::Path) -> syn::ExprMethodCall {
     syn::ExprMethodCall {
         attrs: Vec::new(),

@@ -1,4 +1,4 @@
-//! Casts with `as`.
+//! Type checking of `as` casts.
 
 use syn::Expr;
 
@@ -8,7 +8,7 @@ use crate::diagnostic::Diagnostic;
 use crate::ir::Ir;
 use crate::types::{Int, Ty};
 
-/// Whether it is a literal that takes the type which it is cast to.
+/// Returns whether an expression is a literal, whose type is inferred from the target of a cast.
 fn is_literal(of: &Expr) -> bool {
     match bare(of) {
         Expr::Lit(_) => true,

@@ -1,4 +1,4 @@
-//! Closures: what they take, what they give, and what they take along.
+//! Type checking of closures: parameters, return types and captures.
 
 use std::cell::Cell;
 
@@ -86,7 +86,8 @@ impl Checker<'_> {
         Ok(Typed { ir: Ir::Closure(id, at), ty: Ty::Fn(wanted, Box::new(gives)) })
     }
 
-    /// How a `move` closure takes the field at the end of a way; nothing unless it leads through structs and tuples.
+    /// Returns how a `move` closure captures the field at the path `way`. Returns `None` unless the path is
+    /// non-empty and passes only through structs and tuples.
     fn taken_field(&self, whole: &Ty, way: &[u16]) -> Option<(Vec<u16>, Taking)> {
         let mut ty = whole.clone();
         for part in way.iter().map(|part| usize::from(*part)) {

@@ -1,5 +1,5 @@
-//! Arguments and operators of the standard library that no signature of `std.txt` can describe: keys, bounds, and sums of texts
-//! and sets.
+//! Special cases of the standard library that the signatures in `std.txt` cannot express: lookup keys, range
+//! bounds, string concatenation and set operators.
 
 use syn::Expr;
 
@@ -12,7 +12,8 @@ use crate::types::Ty;
 use crate::value::Value;
 
 impl Checker<'_> {
-    /// What a map or set with such keys is searched by: a reference to a key, or a `&str` if the keys are texts.
+    /// Checks the lookup argument of a map or set method: a reference to the key type, or a `&str` if the
+    /// keys are strings.
     pub(super) fn key(&mut self, of: &Expr, key: &Ty) -> Result<Ir, Diagnostic> {
         let wanted = key.clone().to(false);
         let value = self.expr(of, Some(&wanted))?;
@@ -26,7 +27,7 @@ impl Checker<'_> {
         self.fit(value, &wanted, start(of))
     }
 
-    /// The argument of `range`, as [`BOUNDS`](crate::builtin::BOUNDS) has it.
+    /// Lowers the argument of a collection's `range` method to a [`BOUNDS`](crate::builtin::BOUNDS) value.
     pub(super) fn key_bounds(&mut self, of: &Expr, key: &Ty) -> Result<Ir, Diagnostic> {
         let (at, mut steps, mut bounds) = (start(of), Vec::new(), [None, None]);
         let is_closed = if let Expr::Range(range) = bare(of) {
@@ -58,14 +59,15 @@ impl Checker<'_> {
         Ok(Ir::Block(steps, Vec::new()))
     }
 
-    /// Calls a function of `natives` whose value refers to nothing. `name` is as `String::add`.
+    /// Builds a call to a native function whose result borrows nothing. `name` has the form `String::add`.
     pub(super) fn native(&mut self, name: &'static str, args: Vec<Ir>, gives: Ty, at: Spot) -> Typed {
         let code = name.split_once("::").and_then(|(of, name)| crate::natives::find(of, name));
         let site = Site { holds: Holds::Nothing, ..self.site(at, &gives, &gives, name) };
         Typed { ir: Ir::Native(code.expect("it is there"), args, Box::new(site)), ty: gives }
     }
 
-    /// Whether a sign with this left side is one for [`Checker::combine`].
+    /// Returns whether an operator with this left operand is string concatenation or a set operation, which
+    /// [`Checker::combine`] handles.
     pub(super) fn combines(&self, math: Math, left: &Ty) -> bool {
         match self.look(left) {
             Ty::Ref(false, set) => set_operation(math, &self.look(&set)).is_some(),
@@ -73,7 +75,7 @@ impl Checker<'_> {
         }
     }
 
-    /// `text + "more"`, or `&a | &b` and its kin.
+    /// Checks string concatenation (`text + "more"`) or a set operator such as `&a | &b`.
     pub(super) fn combine(
         &mut self,
         math: Math,
@@ -99,7 +101,7 @@ impl Checker<'_> {
     }
 }
 
-/// The method that a sign between two sets stands for.
+/// Returns the name of the set method that an operator corresponds to, such as `union` for `|`.
 fn set_operation(math: Math, set: &Ty) -> Option<&'static str> {
     match math {
         _ if !set.is("BTreeSet") && !set.is("HashSet") => None,

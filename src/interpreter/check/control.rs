@@ -1,4 +1,4 @@
-//! Blocks, branches, closures, and what leaves a function.
+//! Type checking of blocks, `let`, `if`, `match`, `return` and `?`.
 
 use syn::{Expr, Item, Stmt};
 
@@ -57,7 +57,7 @@ impl Checker<'_> {
                         self.declared.mode.recover(self.local(local), || (Ir::List(Vec::new()), false))?;
                     never_ends |= is_never;
                     if local.init.is_none() {
-                        // In a loop it is a new variable each time.
+                        // In a loop, each iteration declares a new variable.
                         ends.push(End { after: steps.len(), slots: before as u16..self.slots.len() as u16 });
                     }
                     if is_used_up(local) {
@@ -73,7 +73,7 @@ impl Checker<'_> {
                     let value = self.expr(of, want)?;
                     let value = match want {
                         Some(want) if !matches!(self.look(want), Ty::Var(_)) && value.ty != Ty::Never => {
-                            // A branch is fitted where it stands, so that the message names its line.
+                            // Coerce the value here, so that an error points at this branch.
                             let ir = self.fit(value, want, start(of)).map_err(|fault| match of {
                                 Expr::Assign(_) => fault
                                     .help("an assignment has no value: end it with `;`, and write the value below it"),
@@ -85,7 +85,7 @@ impl Checker<'_> {
                         }
                         _ => value,
                     };
-                    // `let r = if a { &make() } else { … }` keeps the temporary for `r`.
+                    // `let r = if a { &make() } else { … }` extends the temporary's lifetime to that of `r`.
                     if matches!(bare(of), Expr::Reference(_) | Expr::If(_) | Expr::Block(_))
                         && matches!(self.look(&value.ty), Ty::Ref(..))
                     {
@@ -139,7 +139,7 @@ impl Checker<'_> {
         if never_ends && (!has_value || self.look(&ty) == Ty::unit()) {
             ty = Ty::Never;
         }
-        // What a function gives is looked at where it gives it.
+        // A function's result is checked for dangling references where it is returned.
         if !self.body.is_some_and(|body| std::ptr::eq(body, block)) {
             ends.push(End {
                 after: steps.len() - 1,
@@ -155,7 +155,7 @@ impl Checker<'_> {
         Ok(Typed { ir, ty })
     }
 
-    /// `let`; also says whether the value never comes.
+    /// Checks a `let` statement. Returns its IR and whether the initialiser diverges.
     fn local(&mut self, local: &syn::Local) -> Result<(Ir, bool), Diagnostic> {
         let (pat, ty) = match &local.pat {
             syn::Pat::Type(typed) => (&*typed.pat, self.written(&typed.ty)?),
@@ -175,7 +175,7 @@ impl Checker<'_> {
             self.names.push((name.ident.to_string(), slot));
             return Ok((Ir::List(Vec::new()), false));
         };
-        // A name takes its value directly; a pattern looks at the place where the value is.
+        // A plain name takes the value directly, whereas other patterns match against a place.
         if let syn::Pat::Ident(name) = pat
             && name.subpat.is_none()
             && name.by_ref.is_none()
@@ -183,7 +183,7 @@ impl Checker<'_> {
             && self.alone(&name.ident.to_string()).is_none()
         {
             let mut value = self.expr(&init.expr, Some(&ty))?;
-            // Without a type beside the name a `&mut` is not lent on, but moved.
+            // Without a type annotation, a `&mut` is moved rather than reborrowed.
             if let (Ir::Copy(At::Slot(slot), spot), true) =
                 (&value.ir, self.closures.is_empty() && !matches!(local.pat, syn::Pat::Type(_)))
                 && matches!(self.look(&value.ty), Ty::Ref(true, _))
@@ -227,7 +227,7 @@ impl Checker<'_> {
         Ok((Ir::If(Box::new(is), Box::new(Ir::List(Vec::new())), Box::new(other)), false))
     }
 
-    /// The place that a pattern looks at.
+    /// Lowers the expression that a pattern is matched against to a place, using a temporary if necessary.
     pub(super) fn scrutinee(&mut self, of: &Expr, want: Option<&Ty>) -> Result<Placed, Diagnostic> {
         let placed = match bare(of) {
             Expr::Path(_) | Expr::Field(_) | Expr::Index(_) | Expr::Unary(_) => self.place(of)?,
@@ -239,7 +239,7 @@ impl Checker<'_> {
         if let Some(want) = want {
             let found = placed.ty.clone();
             if !self.infer.unify(want, &found) {
-                // `let x: &[u64] = &vec` and its like.
+                // Try a coercion, as in `let x: &[u64] = &vec`.
                 let value = self.take(placed, of)?;
                 let ir = self.fit(value, want, start(of))?;
                 return Ok(self.put(Typed { ir, ty: want.clone() }));
@@ -248,7 +248,8 @@ impl Checker<'_> {
         Ok(placed)
     }
 
-    /// The test of `if` and `while`, where `let` may stand between `&&`. Its names are visible afterwards.
+    /// Checks the condition of an `if` or `while`, including `let` chains. Its bindings stay in scope
+    /// afterwards.
     pub(super) fn test(&mut self, of: &Expr) -> Result<Ir, Diagnostic> {
         match of {
             Expr::Let(of) => {
@@ -308,7 +309,7 @@ impl Checker<'_> {
         Ok(Typed { ir: Ir::If(Box::new(condition), Box::new(then), Box::new(other)), ty })
     }
 
-    /// Two branches that must give the same type.
+    /// Coerces two branches to a common type. Returns that type and the IR of both.
     fn join(&mut self, a: Typed, b: Typed, at: Spot) -> Result<(Ty, Ir, Ir), Diagnostic> {
         if self.look(&a.ty) == Ty::Never {
             return Ok((b.ty, a.ir, b.ir));
@@ -347,7 +348,7 @@ impl Checker<'_> {
             let body_ir = if self.look(&body.ty) == Ty::Never {
                 body.ir
             } else if ty == Ty::Never {
-                // The first arm with a value says what all give.
+                // The first arm that does not diverge determines the type of the `match`.
                 match want.filter(|want| !matches!(self.look(want), Ty::Var(_))) {
                     Some(want) => {
                         ty = want.clone();
@@ -390,7 +391,7 @@ impl Checker<'_> {
         Ok(Typed { ir: Ir::Return(Box::new(value)), ty: Ty::Never })
     }
 
-    /// `value?`
+    /// Checks the `?` operator and lowers it to a `match`.
     pub(super) fn question(&mut self, of: &syn::ExprTry) -> Result<Typed, Diagnostic> {
         let at = Spot::from(of.question_token.span);
         let value = self.expr(&of.expr, None)?;
@@ -398,7 +399,7 @@ impl Checker<'_> {
         let gives = self.closures.last().map_or(&self.gives, |closure| &closure.gives).clone();
         let is_open = matches!(self.look(&gives), Ty::Var(_));
         if let (Ty::Named(name, args), true) = (&ty, is_open && (ty.is("Option") || ty.is("Result"))) {
-            // A closure whose type isn't written can give nothing else.
+            // A closure without a declared return type must return the same kind of type as the operand.
             let same = Ty::Named(name.clone(), args.iter().map(|_| self.infer.fresh()).collect());
             self.infer.unify(&gives, &same);
         }
@@ -421,7 +422,8 @@ impl Checker<'_> {
         let good = u16::from(&**name == "Option");
         let slot = self.temp(&args[0]);
         let rest = self.temp(&ty);
-        // Typed as the error alone, since what is returned borrows nothing of the value.
+        // Give the slot only the error's type, since the returned value borrows nothing from the success
+        // value.
         let error = self.temp(args.get(1).unwrap_or(&Ty::unit()));
         let value = At::Temp(rest, Box::new(value.ir));
         let arms = vec![
@@ -440,7 +442,7 @@ impl Checker<'_> {
     }
 }
 
-/// Where the value of a block would stand.
+/// Returns the position of a block's tail expression, or of its closing brace if it has none.
 pub(super) fn last_line(block: &syn::Block) -> Spot {
     match block.stmts.last() {
         Some(Stmt::Expr(of, None)) => start(of),
@@ -448,7 +450,7 @@ pub(super) fn last_line(block: &syn::Block) -> Spot {
     }
 }
 
-/// A `;` by itself.
+/// Returns whether a statement is a lone `;`.
 pub(super) fn is_empty(statement: &Stmt) -> bool {
     matches!(statement, Stmt::Expr(Expr::Verbatim(nothing), _) if nothing.is_empty())
 }
@@ -460,7 +462,8 @@ fn pattern_of(is: &Ir) -> &Pat {
     }
 }
 
-/// Whether what a `let` needs on the way to its value ends with it: not so where the text borrows it for the variable.
+/// Returns whether the temporaries of a `let` are certainly dropped at the end of the statement, rather than
+/// having their lifetimes extended.
 fn is_used_up(local: &syn::Local) -> bool {
     let syn::Pat::Ident(syn::PatIdent { by_ref: None, subpat: None, .. }) = pattern_alone(&local.pat) else {
         return false;
@@ -468,7 +471,7 @@ fn is_used_up(local: &syn::Local) -> bool {
     let Some(syn::LocalInit { expr, diverge: None, .. }) = &local.init else { return false };
     match bare(expr) {
         Expr::MethodCall(_) | Expr::Try(_) => true,
-        // `Some(&list())` borrows for the variable as well.
+        // A constructor call such as `Some(&list())` also extends the temporary's lifetime.
         Expr::Call(call) => match bare(&call.func) {
             Expr::Path(path) => path.path.segments.last().is_some_and(|it| {
                 it.ident.to_string().starts_with(|letter: char| letter.is_ascii_lowercase())

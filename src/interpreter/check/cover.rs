@@ -1,5 +1,5 @@
-//! Whether patterns cover all values: the algorithm of Maranget, "Warnings for pattern matching" (2007), which `rustc`
-//! uses as well. It looks for a value that no line fits.
+//! Checks that patterns are exhaustive by searching for a value that none of them matches. Like `rustc`, it
+//! uses the algorithm from Maranget, "Warnings for pattern matching" (2007).
 
 use super::Checker;
 use crate::builtin::CHAR;
@@ -7,29 +7,30 @@ use crate::ir::Pat;
 use crate::types::Ty;
 use crate::value::Value;
 
-/// What a value can begin with.
+/// The outermost constructor of a value, as used in exhaustiveness checking.
 #[derive(Clone, Debug, PartialEq)]
 enum Head {
-    /// A variant, or the only way to make a struct, tuple or reference.
+    /// An enum variant, or the single constructor of a struct, tuple or reference.
     Variant(u16),
     Bool(bool),
-    /// All numbers from the first to the last.
+    /// An inclusive range of integers.
     Numbers(i128, i128),
-    /// A list of exactly so many items; at least so many if the flag is set.
+    /// A slice or array of exactly this length, or at least this length if the flag is set.
     List(usize, bool),
-    /// A text, of which there is always another one.
+    /// A specific string, or `None` for all strings that no pattern names.
     Text(Option<std::sync::Arc<str>>),
 }
 
 impl Checker<'_> {
-    /// A value that no pattern fits, as a pattern to add; nothing if all are covered.
+    /// Returns an example of an unmatched value in pattern syntax, or `None` if the patterns are exhaustive.
     pub(super) fn uncovered(&self, pats: &[Pat], ty: &Ty) -> Option<String> {
         let rows: Vec<Vec<Pat>> = pats.iter().map(|pat| vec![plain(pat)]).collect();
         let missing = self.missing(&rows, &[self.infer.full(ty)])?;
         missing.into_iter().next()
     }
 
-    /// One value for each column that together fit no row.
+    /// Finds one value per column of the pattern matrix such that no row matches them all. Returns `None` if
+    /// the matrix is exhaustive.
     fn missing(&self, rows: &[Vec<Pat>], types: &[Ty]) -> Option<Vec<String>> {
         let Some((ty, rest)) = types.split_first() else {
             return if rows.is_empty() { Some(Vec::new()) } else { None };
@@ -60,7 +61,7 @@ impl Checker<'_> {
         None
     }
 
-    /// Whether a type has no values, as far as so many levels of its fields show.
+    /// Returns whether a type has no values, inspecting its fields to a depth of `levels`.
     fn is_uninhabited(&self, ty: &Ty, levels: u8) -> bool {
         let is_blocked = |variant: usize| {
             levels > 0
@@ -79,7 +80,7 @@ impl Checker<'_> {
         }
     }
 
-    /// All that a value of this type can begin with, numbers cut where the patterns differ.
+    /// Returns all constructors of a type, with integer ranges split at the boundaries of the patterns.
     fn heads(&self, ty: &Ty, rows: &[Vec<Pat>]) -> Vec<Head> {
         match ty {
             Ty::Bool => vec![Head::Bool(true), Head::Bool(false)],
@@ -92,7 +93,7 @@ impl Checker<'_> {
                 _ => vec![Head::Variant(0)],
             },
             Ty::Array(_, length) => {
-                // Items that no pattern names are all alike, so one stands for the rest.
+                // Elements that no pattern names are interchangeable, so one represents them all.
                 let (front, back) = rows.iter().fold((0, 0), |most, row| match &row[0] {
                     Pat::List(front, _, back) => (front.len().max(most.0), back.len().max(most.1)),
                     _ => most,
@@ -169,7 +170,7 @@ impl Checker<'_> {
     }
 }
 
-/// The numbers from `min` to `max`, cut where the patterns differ.
+/// Splits the range `min..=max` at the boundaries of the patterns in the first column.
 fn spans(rows: &[Vec<Pat>], min: i128, max: i128) -> Vec<Head> {
     let mut cuts = vec![min, max + 1];
     for row in rows {
@@ -181,7 +182,7 @@ fn spans(rows: &[Vec<Pat>], min: i128, max: i128) -> Vec<Head> {
     cuts.windows(2).map(|two| Head::Numbers(two[0], two[1] - 1)).collect()
 }
 
-/// The pattern without names.
+/// Returns the pattern with its bindings removed.
 fn plain(pat: &Pat) -> Pat {
     let each = |parts: &[(u16, Pat)]| parts.iter().map(|(place, pat)| (*place, plain(pat))).collect();
     match pat {
@@ -200,7 +201,7 @@ fn plain(pat: &Pat) -> Pat {
     }
 }
 
-/// A row for each case of `a | b`.
+/// Expands each or-pattern (`a | b`) in the first column into one row per alternative.
 fn spread(rows: &[Vec<Pat>]) -> Vec<Vec<Pat>> {
     let mut all = Vec::new();
     for row in rows {
@@ -227,7 +228,8 @@ fn bounds(pat: &Pat, min: i128, max: i128) -> (i128, i128) {
     }
 }
 
-/// The row for values that begin with `head`, its parts as columns of their own; nothing if it fits none of them.
+/// Specialises a pattern row for the constructor `head`, expanding its fields into columns. Returns `None` if
+/// the row cannot match that constructor.
 fn narrow(row: &[Pat], head: &Head, width: usize) -> Option<Vec<Pat>> {
     let fill = |parts: &[(u16, Pat)]| {
         let mut columns = vec![Pat::Any; width];
