@@ -1,34 +1,35 @@
-//! A log after reading: its executions, each a trace with remarks.
+//! A parsed log, which consists of executions. Each execution is a trace with its diagnostics.
 
 use lightcone_engine::sim::Trace;
 
 use crate::Remarks;
 
-/// How far an event stands behind its last cause where no readings are stated, in nanoseconds: 1 ms, which reads well.
+/// The time between an event and its latest cause in a log without timestamps, in nanoseconds. 1 ms gives
+/// readable numbers.
 pub const LOG_STEP: u64 = 1_000_000;
 
-/// What was read from a file.
+/// The result of importing a log file.
 #[derive(Clone, Debug)]
 pub struct Import {
-    /// The id of the format.
+    /// The id of the log's format.
     pub format: &'static str,
-    /// The executions, in the order of the file; at least one, and each has events.
+    /// The log's executions, in file order. There is at least one, and none is empty.
     pub executions: Vec<Execution>,
 }
 
-/// One execution of a log.
+/// One execution of a system, as recorded in a log.
 #[derive(Clone, Debug)]
 pub struct Execution {
-    /// What the log calls it; empty if it has no name.
+    /// The execution's name in the log, or an empty string if it has none.
     pub name: String,
-    /// Its events and their causes.
+    /// The execution's events and their causes.
     pub trace: Trace,
-    /// What there is to say of it.
+    /// The diagnostics and metadata from importing this execution.
     pub remarks: Remarks,
 }
 
 impl Execution {
-    /// What was drawn, which has no name of its own, and in which nothing is wrong.
+    /// Wraps the trace of a drawn figure as an unnamed execution with no diagnostics.
     pub fn drawn(trace: Trace) -> Self {
         Self { name: String::new(), trace, remarks: Remarks::default() }
     }

@@ -1,6 +1,12 @@
-//! The formats that Lightcone writes, its notation for figures, and the types of an imported log.
+//! Lightcone's export formats, its notation for figures, and the types that describe an imported log.
 //!
-//! The readers of foreign logs are in `lightcone-import`, so that the page's main module holds none of them.
+//! - [`trace_json`], [`shiviz_file`] and [`mermaid`] export a trace.
+//! - [`notation`] parses the text notation for space-time figures.
+//! - [`Import`], [`Execution`] and [`Remarks`] hold an imported log and its diagnostics.
+//! - [`worker_protocol`] defines the messages between the page and the worker that parses logs.
+//!
+//! The parsers for third-party logs are in `lightcone-import`, which keeps them out of the page's main
+//! module.
 
 // The tests of this package are native. Those for WebAssembly are in `tests/web`.
 #![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]

@@ -1,12 +1,13 @@
-//! A trace as the text of a sequence diagram for Mermaid.
+//! Exports a trace as a Mermaid sequence diagram.
 //!
-//! # What it cannot carry
-//! Mermaid draws each message on one height, as if it took no time. So messages can't slant, cross or overtake, and
-//! neither times nor concurrency can be seen: what stands higher need not have come first. A message is drawn where it is
-//! received; if its sender has done something since, a note says where it was sent. The text says so at its head.
+//! # Limitations
+//! Mermaid draws each message horizontally, as if it took no time. Messages therefore cannot slant, cross or
+//! overtake, and neither times nor concurrency are visible: an event drawn higher need not have happened
+//! first. A message is drawn at its receive event. If its sender did something in the meantime, a note marks
+//! where it was sent. The output starts with a comment that explains this.
 //!
 //! # Sources
-//! The manual of Mermaid, "Sequence diagrams".
+//! The Mermaid manual, "Sequence diagrams".
 
 use std::io;
 
@@ -14,7 +15,7 @@ use lightcone_engine::base::{EventId, MessageId, NodeId};
 use lightcone_engine::sim::{EventKind, MessageState, Outcome, Trace};
 use lightcone_words::controls::printable;
 
-/// What the text says of itself.
+/// The comment at the top of the output, which explains the format's limitations.
 const NOTE: [&str; 4] = [
     "Made by Lightcone. Mermaid draws every message level, as if it took no time: messages can't slant,",
     "cross or overtake here, times are not shown, and what stands higher need not have come first.",
@@ -22,10 +23,10 @@ const NOTE: [&str; 4] = [
     "in between. Lost messages end in a cross where they were sent.",
 ];
 
-/// Writes a trace up to its mark.
+/// Writes `trace`, up to its current position, as a Mermaid sequence diagram.
 ///
 /// # Errors
-/// What `out` gives.
+/// Returns any I/O error from `out`.
 pub fn write(trace: &Trace, mut out: impl io::Write) -> io::Result<()> {
     writeln!(out, "sequenceDiagram")?;
     for line in NOTE {
@@ -76,7 +77,7 @@ fn write_receives(trace: &Trace, event: EventId, out: &mut impl io::Write) -> io
     Ok(())
 }
 
-/// Writes what is to be seen of a message at its send, and says whether that is anything.
+/// Writes the arrow or note that a message needs at its send event, and returns whether anything was written.
 fn write_send(
     trace: &Trace,
     event: EventId,
@@ -107,16 +108,17 @@ fn write_send(
     Ok(true)
 }
 
-/// Whether something happened at the sender between a send and its receive.
+/// Returns whether the sender has another event between `send` and `receive`. Assumes so if the two are far
+/// apart.
 fn has_event_between(trace: &Trace, send: EventId, receive: EventId) -> bool {
     let node = trace.node(send);
-    // What the sender does next lies soon behind mostly; beyond that many events a note does no harm.
+    // The sender's next event is usually close by. Beyond this many events, a needless note is harmless.
     const NEAR: u32 = 64;
     let end = receive.0.min(send.0.saturating_add(NEAR));
     receive.0 > end || (send.0 + 1..end).any(|event| trace.node(EventId(event)) == node)
 }
 
-/// What is said of an event: its label, or what kind it is.
+/// Returns the text for an event, made from its label, its kind or both.
 fn what(trace: &Trace, event: EventId) -> String {
     let (label, kind) = (trace.label(event), trace.kind(event));
     let is_message = matches!(kind, EventKind::Send | EventKind::Receive);
@@ -127,7 +129,7 @@ fn what(trace: &Trace, event: EventId) -> String {
     }
 }
 
-/// Text in which no letter means something to Mermaid: those that do are written by their numbers.
+/// Escapes `text` for Mermaid by replacing special characters with numeric entities.
 fn plain(text: &str) -> String {
     let mut out = String::new();
     for letter in printable(text).split_whitespace().collect::<Vec<_>>().join(" ").chars() {

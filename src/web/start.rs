@@ -1,4 +1,4 @@
-//! Puts the page together from its floors. Only here does the shell get a way to the session.
+//! Assembles the page from its layers. This is the only module that connects the shell to the session.
 
 use std::rc::Rc;
 
@@ -16,7 +16,7 @@ use crate::shell::host::{Host, split_point};
 use crate::shell::start::{self, Visit};
 use crate::shell::{drops, host_page, navigation, share, theme};
 
-/// Makes a restored session the host's.
+/// A callback that attaches a restored session to the host.
 type Attach = Box<dyn FnOnce(Host)>;
 
 split! { session:
@@ -28,7 +28,7 @@ split! { session:
     }
 }
 
-/// Loads what the address needs, and puts the page into the document.
+/// Loads the code that the URL's route needs, and mounts the page in the document.
 pub async fn mount() {
     let visit = Visit::begin().await;
     let first = visit.screen();
@@ -62,7 +62,7 @@ fn without_session(screen: Screen, visit: Visit, owner: Owner) {
     spawn_local(start::list_course(host));
 }
 
-/// Builds all but the session's part, and returns the element for what lies over the page.
+/// Builds everything except the session's UI, and returns the container for dialogs and other overlays.
 fn build(host: Host) -> El {
     navigation::watch(host);
     drops::watch(host);

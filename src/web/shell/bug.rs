@@ -1,9 +1,9 @@
-//! What a bug leaves on screen: a card that says what happened, with a link that repeats it.
+//! The crash dialog, which reports a panic and offers a link that reproduces it.
 //!
-//! A module that has panicked may be in any state, so it is never called again: every way in asks
-//! [`panic::is_dead`] first, and the page's controls are replaced by a picture of themselves, which calls nothing. The
-//! card's own buttons call the browser and not the module. It is made of plain elements and of what was put by
-//! before. Must not know how the page is built.
+//! A module that has panicked may be in any state, so it is never called again. Every entry point checks
+//! [`panic::is_dead`] first, and the page's controls are replaced by an inert copy. The dialog is built from
+//! plain elements and from state recorded before the crash, and its buttons call browser functions directly.
+//! Must not depend on how the page is built.
 
 use std::cell::RefCell;
 
@@ -23,29 +23,29 @@ thread_local! {
     static ASKED: RefCell<Option<Asked>> = const { RefCell::new(None) };
 }
 
-/// What was asked for when the bug showed itself, as far as a link can ask for it too.
+/// The user action that was in progress at a crash, in a form that a link can reproduce.
 #[derive(Clone, Debug)]
 pub enum Asked {
-    /// To go on, by at most so many turns.
+    /// Advancing the run by at most this many turns.
     Turns(u32),
-    /// To go to a turn.
+    /// Seeking to this turn.
     Seek(u64),
-    /// To look at something.
+    /// Changing the selection.
     Select(Selection),
-    /// To look with other eyes.
+    /// Switching to another observer's view.
     ViewAs(ViewAs),
-    /// To do something by hand.
+    /// Applying a manual intervention.
     Act(Act),
 }
 
-/// Has panics, and traps that are none, end in the card.
+/// Installs the handlers that show the crash dialog after a panic or another WebAssembly trap.
 pub fn watch() {
     std::panic::set_hook(Box::new(|info| {
         console_error_panic_hook::hook(info);
         stop(&info.to_string());
     }));
     dom::listen(&window(), "error", |event: ErrorEvent| {
-        // A trap without a panic: the memory or the stack was full.
+        // A trap without a panic means that the memory or the stack ran out.
         let name = Reflect::get(&event.error(), &"name".into()).ok().and_then(|name| name.as_string());
         if name.as_deref() == Some("RuntimeError") {
             stop(&event.message());
@@ -53,17 +53,18 @@ pub fn watch() {
     });
 }
 
-/// Puts by what is asked for now, before it is done.
+/// Records the user action that is about to be applied, for use in a crash report.
 pub fn note_asked(asked: Option<Asked>) {
     let _ = ASKED.try_with(|kept| kept.try_borrow_mut().map(|mut kept| *kept = asked));
 }
 
-/// Puts by where the session stands, after a message that went well. The link is written only if it is needed.
+/// Records the session's state after a message was handled successfully. The link is serialised only after a
+/// crash.
 pub fn note_good(link: Link) {
     let _ = LAST_GOOD.try_with(|kept| kept.try_borrow_mut().map(|mut kept| *kept = Some(link)));
 }
 
-/// Puts by how far a run has come that is playing.
+/// Updates the position in the last known good state during playback.
 pub fn note_position(position: Position) {
     let _ = LAST_GOOD.try_with(|kept| {
         if let Ok(mut kept) = kept.try_borrow_mut()
@@ -74,7 +75,7 @@ pub fn note_position(position: Position) {
     });
 }
 
-/// Stops for good and shows the card.
+/// Stops the page permanently and shows the crash dialog.
 fn stop(message: &str) {
     if panic::set_dead() {
         return;
@@ -86,7 +87,7 @@ fn stop(message: &str) {
         storage::set_record_aside();
     }
     still_life();
-    // First what needs nothing, so that the card stands even if the link cannot be written.
+    // Show the dialog first, so that it appears even if the link cannot be serialised.
     let Some(card) = Card::show(message, turn, again) else { return };
     let asked = ASKED.try_with(|kept| kept.try_borrow().ok()?.clone()).ok().flatten();
     if let Some(good) = good {
@@ -94,11 +95,11 @@ fn stop(message: &str) {
     }
 }
 
-/// The link whose opening does again what was asked for last.
+/// Extends `link` so that opening it repeats the user's last action.
 fn repeating(mut link: Link, asked: Option<Asked>) -> Link {
     match asked {
         None => {}
-        // A run goes the same way as far as the bug, so further does no harm.
+        // The run is identical up to the crash, so overshooting is harmless.
         Some(Asked::Turns(turns)) => link.position.turn += u64::from(turns),
         Some(Asked::Seek(turn)) => link.position.turn = turn,
         Some(Asked::Select(selection)) => link.view.selection = selection,
@@ -115,7 +116,7 @@ fn repeating(mut link: Link, asked: Option<Asked>) -> Link {
     link
 }
 
-/// Replaces the page by a copy of its elements, which has none of their listeners.
+/// Replaces the page with a clone of its elements, which has no event listeners.
 fn still_life() {
     let Some(body) = document().body() else { return };
     for selector in ["dialog", "[popover]"] {
@@ -131,14 +132,14 @@ fn still_life() {
     }
 }
 
-/// The card, on screen.
+/// The crash dialog while it is on screen.
 struct Card {
     body: Element,
     foot: Element,
 }
 
 impl Card {
-    /// Makes the card and shows it.
+    /// Builds the crash dialog and shows it.
     fn show(message: &str, turn: u64, again: bool) -> Option<Self> {
         let dialog = element("dialog", "")?.dyn_into::<HtmlDialogElement>().ok()?;
         let _ = dialog.set_attribute("aria-labelledby", "bug-title");
@@ -154,14 +155,15 @@ impl Card {
         let _ = reload.set_attribute(dom::FIRST_FOCUS, "");
         on_click(&reload, &bound(&window().location(), "reload", &[])?);
         document().body()?.append_child(&dialog).ok()?;
-        // Closing it would leave a page that looks alive and is not. Older browsers close it all the same.
+        // Closing the dialog would reveal a dead page that looks alive. Older browsers ignore `closedby`, so
+        // reopen it too.
         let _ = dialog.set_attribute("closedby", "none");
         let _ = dialog.add_event_listener_with_callback("close", &bound(&dialog, "showModal", &[])?);
         dom::show_modal(&dialog);
         Some(Self { body, foot })
     }
 
-    /// Adds the link and a button that copies it.
+    /// Adds the link that reproduces the crash, and a button that copies it.
     fn put_link(&self, link: &str) -> Option<()> {
         let label = add(&self.body, "label", "field stacked", "")?;
         add(&label, "span", "", say!("bug.link"))?;
@@ -177,7 +179,7 @@ impl Card {
     }
 }
 
-/// A new element in `parent`, with text that is only text.
+/// Appends a new element to `parent`. `text` is inserted as plain text, not as HTML.
 fn add(parent: &Element, tag: &str, class: &str, text: &str) -> Option<Element> {
     let child = element(tag, class)?;
     if !text.is_empty() {
@@ -198,7 +200,8 @@ fn element(tag: &str, class: &str) -> Option<Element> {
     Some(element)
 }
 
-/// A function of the browser with its object and arguments, which runs without the module.
+/// Binds the method `name` to `object` and `arguments`. The resulting function runs without calling into
+/// WebAssembly.
 fn bound(object: &JsValue, name: &str, arguments: &[&str]) -> Option<Function> {
     let function = Reflect::get(object, &name.into()).ok()?.dyn_into::<Function>().ok()?;
     let arguments = arguments.iter().map(|argument| JsValue::from_str(argument));

@@ -1,4 +1,4 @@
-//! Takes files that are dropped anywhere on the page, and hands them to the session. A pasted diagram goes to Draw.
+//! Passes files that are dropped anywhere on the page to the session, and pasted diagram sources to Draw.
 
 use js_sys::{Array, Function, Reflect};
 use lightcone_app::shell::Screen;
@@ -10,7 +10,7 @@ use crate::kit::prelude::*;
 use crate::kit::{dom, keys, reading};
 use crate::shell::host::{Host, Request};
 
-/// Takes them for as long as the page is there.
+/// Installs the drop and paste listeners, which last for the lifetime of the page.
 pub fn watch(host: Host) {
     dom::listen(&document(), "dragover", |event: DragEvent| {
         let types = event.data_transfer().map(|data| data.types());
@@ -31,7 +31,7 @@ pub fn watch(host: Host) {
     dom::listen(&document(), "paste", move |event: Event| {
         let Some(text) = pasted(&event) else { return };
         let is_wanted = match untrack(|| host.screen()) {
-            // Also a figure or a history, but no link or stray word.
+            // Draw also accepts a figure or a history, but not a URL or a stray word.
             Screen::Draw { .. } => {
                 ["->", "→", ": "].iter().any(|sign| text.contains(sign)) || sequence::has_head(&text)
             }
@@ -44,7 +44,7 @@ pub fn watch(host: Host) {
     });
 }
 
-/// The text of a paste that no field or dialog takes.
+/// Returns the pasted text, unless it is too large or is meant for an input field or a dialog.
 fn pasted(event: &Event) -> Option<String> {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let is_in_dialog = matches!(document().query_selector("dialog[open]"), Ok(Some(_)));
@@ -55,12 +55,12 @@ fn pasted(event: &Event) -> Option<String> {
     data.get_data("text/plain").ok().filter(|text| text.len() <= sequence::MAX_BYTES)
 }
 
-/// The files of a list.
+/// Collects a `FileList` into a vector.
 pub fn files(list: &FileList) -> Vec<File> {
     (0..list.length()).filter_map(|place| list.get(place)).collect()
 }
 
-/// The folders of a drop, as entries of the browser's file system. They can be had only during the event.
+/// Returns the dropped folders as file system entries. They are only accessible during the drop event.
 fn folders(data: &DataTransfer) -> Vec<JsValue> {
     let field = |of: &JsValue, name: &str| Reflect::get(of, &name.into()).unwrap_or_default();
     let entry = |item: JsValue| field(&item, "webkitGetAsEntry").dyn_ref::<Function>()?.call0(&item).ok();

@@ -1,4 +1,5 @@
-//! The header of all screens: the name, an entry for each [`Section`] that has room, the theme, and a menu with all else.
+//! The header of all screens: the logo, a link for each [`Section`] that fits, the theme selector, and an
+//! overflow menu.
 
 use lightcone_app::Dialog;
 use lightcone_app::route::{Form, PlayRoute, Route, Teaching};
@@ -15,20 +16,21 @@ use crate::shell::address;
 use crate::shell::host::{Host, Request};
 use crate::shell::theme::Theme;
 
-/// A phone shows so many entries at most.
+/// The maximum number of section links in the header on a phone.
 const MAX_ON_PHONE: usize = 5;
 const PHONE: &str = "(width < 600px)";
 
-/// A screen's own items in the header's menu. They are made again when a signal that they read changes.
+/// A callback that returns a screen's own items for the header's menu. It is rerun when a signal that it
+/// reads changes.
 pub type OwnItems = Box<dyn Fn() -> Vec<Item>>;
 
-/// The header.
+/// Builds the site header.
 pub fn header(host: Host, current: Memo<Section>, own_items: OwnItems) -> El {
-    // Teach has the answer keys, so what is handed to a class does not point there.
+    // Teach contains the answer keys, so a site handed to students does not link to it.
     let is_hosted = host.is_embedded || scorm::is_package();
     let has_teach = Memo::new(move || !is_hosted && !host.course.get().is_listed);
     let is_offered = move |section: Section| section != Section::Teach || has_teach.get();
-    // The sections before this place stand in the row, and the others in the menu.
+    // The sections before this index are in the header row, and the rest are in the menu.
     let fold = RwSignal::new(MAX_ON_PHONE);
     let (mut row, mut entries) =
         (el("nav").class("sections").attr("aria-label", say!("top.sections")), Vec::new());
@@ -60,7 +62,8 @@ pub fn header(host: Host, current: Memo<Section>, own_items: OwnItems) -> El {
         .children(more(host, Memo::new(folded), current, own_items))
 }
 
-/// How many of the first entries fit side by side into so many pixels. A folded entry keeps its width.
+/// Returns how many of the leading `entries` fit side by side in `room` pixels. An entry that has moved to
+/// the menu still reports its width.
 fn fitting(entries: &[El], mut room: f64) -> usize {
     let fits = |entry: &&El| {
         room -= f64::from(entry.raw().client_width());
@@ -73,7 +76,7 @@ fn marked(control: El, is_current: impl Fn() -> bool + 'static) -> El {
     control.attr_by("aria-current", move || is_current().then(|| "page".to_owned()))
 }
 
-/// A section's name, and its address if it has one that needs no choice.
+/// Returns a section's name and its route. The route is `None` if the section opens a menu of choices.
 fn target(section: Section) -> (&'static str, Option<Route>) {
     match section {
         Section::Play => (say!("top.play"), Some(Route::Play(PlayRoute::default()))),
@@ -87,7 +90,7 @@ fn target(section: Section) -> (&'static str, Option<Route>) {
     }
 }
 
-/// What a section is, in a few words.
+/// Returns a short description of a section.
 fn about(section: Section) -> &'static str {
     match section {
         Section::Play => say!("top.about-play"),
@@ -101,7 +104,7 @@ fn about(section: Section) -> &'static str {
     }
 }
 
-/// What leads to a section from the row, with its menu if it has one.
+/// Builds a section's link or button for the header row, with its menu if it has one.
 fn entry(host: Host, section: Section) -> (El, Option<El>) {
     let (name, route) = target(section);
     if let Some(route) = route {
@@ -115,7 +118,7 @@ fn entry(host: Host, section: Section) -> (El, Option<El>) {
     (opener, Some(menu))
 }
 
-/// What leads to a section from a menu, each with what it is.
+/// Returns the menu items that open a section, each with its description.
 fn items(host: Host, section: Section) -> Vec<(Item, &'static str)> {
     match target(section) {
         (name, Some(route)) => {
@@ -131,7 +134,8 @@ fn items(host: Host, section: Section) -> Vec<(Item, &'static str)> {
     }
 }
 
-/// The menu with the `folded` sections and all else, and its button, which is marked if one of them is current.
+/// Builds the overflow menu and its button. The menu includes the `folded` sections, and the button is
+/// highlighted if one of them is current.
 fn more(host: Host, folded: Memo<Vec<Section>>, current: Memo<Section>, own_items: OwnItems) -> [El; 2] {
     let opener = button("quiet icon", || {}).attr("aria-label", say!("top.more")).text("⋯");
     let opener = opener.class_by("has-current", move || folded.get().contains(&current.get()));
@@ -140,10 +144,11 @@ fn more(host: Host, folded: Memo<Vec<Section>>, current: Memo<Section>, own_item
     dom::follow_media(PHONE, move |is_so| _ = is_phone.try_set(is_so));
     let has_run = Memo::new(move || matches!(host.screen(), Screen::Session(Form::Guided | Form::Lecture)));
     let rows = move || {
-        // From a lesson or the sandbox, the menu's Lab takes the run along.
+        // From a lesson or the sandbox, the Lab item opens the current run in the Lab.
         let takes_run = |it: Section| it == Section::Lab && has_run.get();
         let (mut rows, folded) = (Vec::new(), folded.get());
-        // A finger cannot hover, so a phone's menu also has the sections of the row.
+        // Touch screens cannot hover to see descriptions, so a phone's menu also lists the sections of the
+        // header row.
         let is_listed =
             |it: &Section| folded.contains(it) || is_phone.get() && Section::ALL[..MAX_ON_PHONE].contains(it);
         for section in Section::ALL.into_iter().filter(|it| is_listed(it) || takes_run(*it)) {
@@ -172,7 +177,7 @@ fn more(host: Host, folded: Memo<Vec<Section>>, current: Memo<Section>, own_item
     [opener, list.shows(rows)]
 }
 
-/// The mark and the name.
+/// Builds the logo and the product name.
 fn brand() -> El {
     let cone = |class: &str, path: &str| svg("path").class(class).attr("d", path);
     let picture = svg("svg")
@@ -182,7 +187,7 @@ fn brand() -> El {
     el("div").class("brand").child(picture).child(el("span").class("brand-name").text("Lightcone"))
 }
 
-/// The button for light and dark, and its menu.
+/// Builds the theme button and its menu.
 fn theme(chosen: RwSignal<Theme>) -> [El; 2] {
     let item = |(theme, name): (Theme, &'static str)| Item::Choose {
         name: name.to_owned(),

@@ -1,7 +1,9 @@
-//! What a screen sees of the page around it: the present screen, the visitor's settings, and a way to the session.
+//! A screen's interface to the rest of the page: the current screen, the visitor's settings, and requests to
+//! the session.
 //!
-//! A [`Host`] is made before the session, and knows it only as a [`Session`] and its [`Views`]. So no code of the session is
-//! reachable from here, and the session starts only when it is needed.
+//! A [`Host`] is created before the session, and refers to it only through the traits [`Session`] and
+//! [`Views`]. No session code is therefore reachable from here, and the session starts only when it is
+//! needed.
 
 mod waiting;
 
@@ -26,85 +28,94 @@ use crate::shell::address;
 use crate::shell::share::Sharing;
 use crate::shell::theme::Theme;
 
-/// What only the session can show.
+/// A request to show something that requires the session.
 pub enum Request {
-    /// A route to a lesson, a link, an exercise, the sandbox or the Lab.
+    /// Opens the route of a lesson, a shared link, an exercise, the sandbox or the Lab.
     Route(Route),
-    /// One of its dialogs.
+    /// Opens one of the session's dialogs.
     Dialog(Dialog),
-    /// The Lab, with the run of the step that is shown.
+    /// Opens the Lab with the current lesson step's run.
     Lab,
-    /// A link in the Lab. Its address alone would show a program's run in the sandbox.
+    /// Opens a shared link in the Lab. Simply navigating to the link would show a program's run in the
+    /// sandbox instead.
     LinkInLab(String),
-    /// A log in the Lab, and the messages that arrange its view.
+    /// Opens a log in the Lab, and then sends the messages that configure its view.
     Log(LogFile, Vec<Msg>),
-    /// The sandbox in the guided form.
+    /// Opens the sandbox in the guided form.
     Sandbox,
-    /// The exercise of this id.
+    /// Opens the exercise with this id.
     Exercise(&'static str),
-    /// Dropped files, and the dropped folders as entries of the browser's file system.
+    /// Opens dropped files and dropped folders. The folders are file system entries of the browser.
     Files(Vec<File>, Vec<JsValue>),
 }
 
-/// The session, as the shell sees it. Only [`Self::carry_out`] needs one: without a session there is nothing to correct, pause or close.
+/// The shell's interface to the session.
+///
+/// Only [`Self::carry_out`] makes the session start: without a session there is nothing to correct, pause or
+/// close.
 pub trait Session {
-    /// Shows what is requested.
+    /// Handles a request from the shell or a screen.
     fn carry_out(&self, request: Request);
-    /// The screen that has to replace this one: see [`Screen::corrected`].
+    /// Returns the screen that must be shown instead of `screen`, if any. See [`Screen::corrected`].
     fn corrected(&self, screen: &Screen) -> Option<Screen>;
-    /// Whether it is in the guided form, also while another screen is shown.
+    /// Returns whether the session uses the guided form, even while another screen is showing.
     fn is_guided(&self) -> bool;
-    /// Whether its run plays.
+    /// Returns whether the session's run is playing.
     fn is_playing(&self) -> bool;
-    /// Stops its run, if that moves.
+    /// Pauses the session's run, if it is advancing.
     fn pause(&self);
-    /// Closes all that would cover what a route names.
+    /// Closes any dialogs that would cover the destination of `route`.
     fn close_dialogs(&self, route: &Route);
-    /// Carries out a host page's command, or says why it cannot.
+    /// Executes a command from the embedding page, or returns an error message.
     fn command(&self, command: JsValue) -> Later<Result<(), String>>;
 }
 
-/// What the session adds to the page. A calling effect runs again when a result may have changed.
+/// The UI that the session contributes to the page. An effect that calls these methods reruns when their
+/// results may have changed.
 pub trait Views {
-    /// The elements of one of its screens.
+    /// Builds the elements of one of the session's screens.
     fn screen(&self, screen: Screen) -> Vec<El>;
-    /// The name of one of its screens.
+    /// Returns the title of one of the session's screens.
     fn title(&self, screen: &Screen) -> String;
-    /// Its notices.
+    /// Builds the session's current notices.
     fn notices(&self) -> Vec<El>;
-    /// Its fields of a message to a host page, as JSON; none while there is nothing to tell of.
+    /// Returns the session's fields for a status message to the embedding page, as JSON, or `None` if there
+    /// is nothing to report.
     fn fields(&self) -> Option<String>;
-    /// Adds its dialogs and menus to `over`, which is in the document, and starts what needs the document.
+    /// Appends the session's dialogs and menus to `over`, which must be in the document, and starts the parts
+    /// that need the document.
     fn mount(&self, over: El);
 }
 
-/// The page around a screen. Copies are the same.
+/// A screen's handle to the surrounding page. Copies of this handle share state.
 #[derive(Clone, Copy)]
 pub struct Host {
     screen: RwSignal<Screen>,
     session: StoredValue<Option<Rc<dyn Session>>, LocalStorage>,
     views: RwSignal<Option<Rc<dyn Views>>, LocalStorage>,
     waiting: StoredValue<Waiting, LocalStorage>,
-    /// Whether the page shows one screen and little else, as in a frame of another page.
+    /// Whether the page shows a single screen with minimal navigation, for embedding in another page's
+    /// iframe.
     pub is_embedded: bool,
-    /// Light, dark, or as the system has it.
+    /// The colour theme: light, dark or the system default.
     pub theme: RwSignal<Theme>,
-    /// Whether keys of a single character work.
+    /// Whether single-character keyboard shortcuts are enabled.
     pub has_single_keys: RwSignal<bool>,
-    /// The site's course, with the dropped lessons. Until the session starts, it lacks what only the lessons' texts say.
+    /// The site's course, including lessons dropped on the page. Until the session starts, it lacks the
+    /// details that come from the lesson files.
     pub course: RwSignal<Course>,
-    /// What the dialog *Share* offers, while it is open.
+    /// The content of the *Share* dialog, or `None` while it is closed.
     pub sharing: RwSignal<Option<Sharing>>,
-    /// The id of the puzzle that Step shows, and whether its first round has been won.
+    /// The id of the puzzle on the Step screen, and whether its first round has been won.
     pub puzzle: RwSignal<Option<(String, bool)>>,
-    /// The problem that Practice shows, if it is solved.
+    /// The problem on the Practice screen, if it has been solved.
     pub solved_problem: RwSignal<Option<Address>>,
-    /// A pasted or dropped text, until Draw has taken it.
+    /// Pasted or dropped text that is waiting for the Draw screen to open it.
     pub for_draw: RwSignal<Option<String>>,
 }
 
 impl Host {
-    /// A host that shows a screen, and has no session yet. To be called once.
+    /// Creates a host that shows `screen` and has no session yet. Must be called only once.
     pub fn new(screen: Screen) -> Self {
         Self {
             screen: RwSignal::new(screen),
@@ -122,7 +133,7 @@ impl Host {
         }
     }
 
-    /// Gives it its session.
+    /// Attaches the session to this host.
     pub fn attach(self, session: Rc<dyn Session>) {
         self.session.set_value(Some(session));
     }
@@ -131,17 +142,18 @@ impl Host {
         self.session.get_value()
     }
 
-    /// Gives it the session's views.
+    /// Registers the session's views with this host.
     pub fn set_views(self, views: Rc<dyn Views>) {
         self.views.set(Some(views));
     }
 
-    /// The session's views. The calling effect runs again when the session starts.
+    /// Returns the session's views, or `None` before the session starts. The calling effect reruns when it
+    /// starts.
     pub fn views(self) -> Option<Rc<dyn Views>> {
         self.views.get()
     }
 
-    /// Has the session show something, once it has started.
+    /// Sends `request` to the session, starting the session first if necessary.
     pub fn request(self, request: Request) {
         match self.session() {
             Some(session) => session.carry_out(request),
@@ -149,29 +161,30 @@ impl Host {
         }
     }
 
-    /// Whether the session's run plays, seen or not.
+    /// Returns whether the session's run is playing, even if it is not visible.
     pub fn is_session_playing(self) -> bool {
         self.session().is_some_and(|session| session.is_playing())
     }
 
-    /// Stops the session's run.
+    /// Pauses the session's run.
     pub fn pause_session(self) {
         if let Some(session) = self.session() {
             session.pause();
         }
     }
 
-    /// The present screen. The calling effect runs again when another is shown.
+    /// Returns the current screen, and subscribes the calling effect to changes.
     pub fn screen(self) -> Screen {
         self.screen.get()
     }
 
-    /// Whether the session is shown in lecture mode.
+    /// Returns whether the session is shown in lecture mode.
     pub fn is_lecture(self) -> bool {
         self.screen() == Screen::Session(Form::Lecture)
     }
 
-    /// Shows a screen, once it is loaded; until then the present one stays. The session stays in the Lab or out of it.
+    /// Switches to `screen` once its code has loaded, keeping the current screen until then. This does not
+    /// move the session into or out of the Lab.
     pub fn show(self, screen: Screen) {
         let point = split_point(&screen);
         if !self.is_ready(point) {
@@ -183,7 +196,7 @@ impl Host {
         }
     }
 
-    /// Follows a session that has gone into the Lab or out of it.
+    /// Updates the current screen after the session has entered or left the Lab.
     pub fn correct_screen(self) {
         if let Some(screen) = self.screen.with_untracked(|screen| self.corrected(screen)) {
             self.screen.set(screen);
@@ -194,32 +207,32 @@ impl Host {
         self.session()?.corrected(screen)
     }
 
-    /// Shows Draw, with the source of a link if there is one.
+    /// Opens the Draw screen, with the figure source from a link if one is given.
     pub fn open_draw(self, linked: Option<String>) {
         self.pause_session();
         self.show(untrack(|| self.screen()).draw(linked));
     }
 
-    /// Shows Draw, with a text as a new figure.
+    /// Opens the Draw screen with `text` as the source of a new figure.
     pub fn draw_text(self, text: String) {
         self.for_draw.set(Some(text));
         self.open_draw(None);
     }
 
-    /// Leaves Draw, if it is shown, for the screen that it was opened from.
+    /// Returns from the Draw screen, if it is showing, to the screen that opened it.
     pub fn close_draw(self) {
         if let Screen::Draw { behind, .. } = untrack(|| self.screen()) {
             self.show(*behind);
         }
     }
 
-    /// Offers the link and the frame of a fragment.
+    /// Opens the *Share* dialog with a link and an iframe snippet for `fragment`.
     pub fn share(self, title: &str, fragment: String) {
         let links = vec![(say!("share.link"), address::whole(&fragment))];
         self.sharing.set(Some(Sharing { title: title.to_owned(), links, framed: fragment }));
     }
 
-    /// The colours that the page has now.
+    /// Returns the diagram theme that matches the page's current colours.
     pub fn colours(self) -> lightcone_diagram::Theme {
         match self.theme.get_untracked().is_dark() {
             true => lightcone_diagram::Theme::Dark,
@@ -227,7 +240,7 @@ impl Host {
         }
     }
 
-    /// Counts the times at which colours, or the size of a pixel, may have changed.
+    /// Returns a counter that increases whenever the colours or the device pixel ratio may have changed.
     pub fn colour_changes(self) -> ReadSignal<u32> {
         painter::count_colour_changes(move || self.theme.track())
     }

@@ -1,6 +1,7 @@
-//! The page in a frame of another page: what it tells the page around it.
+//! Reports the page's state to the host page when it runs in an iframe.
 //!
-//! It tells it by `postMessage({ lightcone: … })`, with the fields that `docs/teaching.md` lists. Fields are only ever added.
+//! Reports are sent with `postMessage({ lightcone: … })`, and have the fields listed in `docs/teaching.md`.
+//! Fields are only ever added.
 
 mod commands;
 mod height;
@@ -17,17 +18,19 @@ use crate::kit::prelude::*;
 use crate::kit::{dom, frame, panic};
 use crate::shell::host::Host;
 
-/// How often the height is measured. Any text, fold or font can change it, and none of them sends an event.
+/// The interval at which the page's height is measured. Polling is needed because text, collapsible sections
+/// and fonts can change it without firing an event.
 const MEASURE_EVERY: Duration = Duration::from_millis(200);
 
-/// Tells the page around this one where the learner is, now and whenever that changes, and takes its commands.
+/// Reports the learner's position to the embedding page, now and on each change, and listens for that page's
+/// commands.
 pub fn watch(host: Host) {
     commands::watch(host);
     swipes::watch();
     let reporter = Reporter { said: fields(host), last: StoredValue::new((String::new(), 0.0)) };
     follow(move || {
         reporter.said.with(|_| ());
-        // The text is there a moment later, and with it the height.
+        // Wait until the new text has been rendered, since it affects the height.
         dom::when_settled(move || reporter.tell_changes());
     });
     dom::listen::<web_sys::Event>(&document(), "lightcone:ready", move |_| reporter.tell_changes());
@@ -35,13 +38,14 @@ pub fn watch(host: Host) {
     reporter.keep_measuring();
 }
 
-/// The fields beside `ready` and `height`, as JSON; none while there is nothing to tell of.
+/// Returns a memo of the report's JSON fields other than `ready` and `height`. It is `None` while there is
+/// nothing to report.
 fn fields(host: Host) -> Memo<Option<String>> {
     Memo::new(move || match host.screen() {
         Screen::Front | Screen::Play(_) => Some(r#""screen":"play""#.to_owned()),
         Screen::Draw { .. } => Some(r#""screen":"draw""#.to_owned()),
         Screen::Step(_) => {
-            // An id holds only letters, digits and hyphens.
+            // No escaping is needed, because an id contains only letters, digits and hyphens.
             let puzzle = host.puzzle.get().map(|(id, done)| format!(r#","puzzle":"{id}","done":{done}"#));
             Some(format!(r#""screen":"step"{}"#, puzzle.unwrap_or_default()))
         }
@@ -59,15 +63,15 @@ fn fields(host: Host) -> Memo<Option<String>> {
 #[derive(Clone, Copy)]
 struct Reporter {
     said: Memo<Option<String>>,
-    /// The fields and the height of the last message.
+    /// The JSON fields and the height that were last reported.
     last: StoredValue<(String, f64)>,
 }
 
 impl Reporter {
     fn tell_changes(self) {
-        // A screen has its height only once it has taken the first picture's place.
+        // A screen's height is valid only once it has replaced the start-up picture.
         let Some(said) = self.said.get_untracked().filter(|_| dom::by_id("boot").is_none()) else { return };
-        // A frame that its host has folded away has no layout to measure.
+        // An iframe that its host page has hidden has no layout to measure.
         if document().body().is_none_or(|body| body.client_width() == 0) {
             return;
         }
@@ -83,10 +87,10 @@ impl Reporter {
     }
 
     fn resized(self) {
-        // A host that began to listen late hears it again.
+        // Resend the report, in case the host page started listening late.
         self.last.update_value(|(said, _)| said.clear());
         self.tell_changes();
-        // A host may count the frame's border into its height.
+        // Allow some tolerance, because a host page may include the iframe's border in its height.
         let is_followed = self.last.with_value(|(_, height)| (height - frame::height()).abs() <= 4.0);
         if let Some(root) = document().document_element() {
             let _ = root.class_list().toggle_with_force("is-followed", is_followed);
@@ -104,8 +108,9 @@ impl Reporter {
     }
 }
 
-/// Sends these fields, written as JSON, to the host page. With a height it also asks Canvas to resize the frame: in the same
-/// message, since host pages rely on `lightcone` being in each.
+/// Posts the JSON `fields` to the host page. With a `height`, it also asks the Canvas learning platform to
+/// resize the iframe. Both go in one message, because host pages rely on every message having a `lightcone`
+/// key.
 fn post(fields: &str, height: Option<f64>) {
     let resize = height.map(|height| format!(r#","subject":"lti.frameResize","height":{height}"#));
     let message = format!(r#"{{"lightcone":{{{fields}}}{}}}"#, resize.unwrap_or_default());

@@ -1,4 +1,5 @@
-//! Lessons by their ids, wherever their files are: dropped on the page, or in `lessons/` beside it. `course.txt` lists them.
+//! Loads lessons by id, from files dropped on the page or from the site's `lessons/` folder. The site's
+//! `course.txt` lists them.
 
 pub mod dropped;
 pub mod made;
@@ -22,18 +23,18 @@ use crate::kit::{reading, texts};
 
 thread_local! {
     static LIST: RefCell<Option<Rc<List>>> = const { RefCell::new(None) };
-    /// The lessons beside the page that are not built in, as far as a list or an address has named them.
+    /// The ids of the custom lessons hosted on the site that a course list or a URL has named so far.
     static BESIDE: RefCell<Vec<&'static str>> = RefCell::default();
 }
 
-/// The id of a lesson that is not built in, if it is known to exist.
+/// Returns `id` as a static string if it names a custom lesson that is known to exist.
 pub fn known(id: &str) -> Option<&'static str> {
     BESIDE
         .with_borrow(|all| all.iter().copied().find(|known| *known == id))
         .or_else(|| dropped::ids().into_iter().find(|it| *it == id))
 }
 
-/// Looks beside the page for a lesson of this id. If there is one, it is [`known`] afterwards.
+/// Checks whether the site hosts a lesson with this `id`. If so, [`known`] finds it afterwards.
 pub async fn look_for(id: &'static str) {
     list().await;
     if known(id).is_none() && beside(id).await.is_ok() {
@@ -41,10 +42,10 @@ pub async fn look_for(id: &'static str) {
     }
 }
 
-/// The text of a lesson.
+/// Returns the Markdown source of a lesson.
 ///
 /// # Errors
-/// Why it did not come, in a sentence without its end.
+/// Returns the reason why it failed to load, as a sentence without a full stop.
 pub async fn text(id: &str) -> Result<String, String> {
     if let Some(text) = dropped::text(id) {
         return Ok(text);
@@ -61,7 +62,8 @@ pub async fn text(id: &str) -> Result<String, String> {
     }
 }
 
-/// The text of a lesson that is not built in, or else the place at which it should be.
+/// Fetches the source of a custom lesson from the site. On failure, returns the path at which it was
+/// expected.
 async fn beside(id: &str) -> Result<String, String> {
     if let Some(source) = derived::source(id) {
         let place = format!("lessons/{source}.md");
@@ -74,10 +76,10 @@ async fn beside(id: &str) -> Result<String, String> {
     let listed = list().await.entries.iter().find(|entry| entry.id == id).map(|entry| entry.file.clone());
     let place = |file: &str| format!("lessons/{}", String::from(js_sys::encode_uri_component(file)));
     let own = place(&listed.unwrap_or_else(|| format!("{id}.md")));
-    // The id of `sandbox.md` is `sandbox-lesson`.
+    // Reserved names get a suffix: the id of `sandbox.md` is `sandbox-lesson`.
     let reserved = id.rsplit_once('-').map(|(name, _)| name).filter(|name| id_of(name) == id);
     let reserved = reserved.map(|name| place(&format!("{name}.md")));
-    // Notepad adds an ending that Windows does not show.
+    // Notepad appends `.txt`, which Windows hides.
     for place in [own.clone(), format!("{own}.txt")].into_iter().chain(reserved) {
         if let Some(text) = texts::if_there(&place).await {
             return Ok(text);
@@ -86,18 +88,18 @@ async fn beside(id: &str) -> Result<String, String> {
     Err(own)
 }
 
-/// A lesson, ready to be shown.
+/// Loads and parses a lesson.
 ///
 /// # Errors
-/// Why its text did not come or is no lesson, in a sentence without its end.
+/// Returns the reason why it failed to load or parse, as a sentence without a full stop.
 pub async fn load(id: &str) -> Result<StagedLesson, String> {
     read(&format!("{id}.md"), &text(id).await?).await
 }
 
-/// An earlier edition of a lesson, by its place beside the page.
+/// Loads an earlier edition of a lesson, given its path relative to the page.
 ///
 /// # Errors
-/// As [`load`].
+/// The same as for [`load`].
 pub async fn load_edition(place: &str) -> Result<StagedLesson, String> {
     read(place, &texts::fetch(place).await?).await
 }
@@ -106,14 +108,15 @@ async fn read(name: &str, text: &str) -> Result<StagedLesson, String> {
     let figures = figures(text).await;
     loop {
         match admitting(|| StagedLesson::read(name, text, &figures)).await? {
-            // A teacher's puzzles may name a scene that only the session's chunks have.
+            // A teacher's puzzles may use a scene that is only in the session's WebAssembly chunks.
             Err(_) if !SplitPoint::Session.is_loaded() => SplitPoint::Session.load().await,
             read => return read.map_err(|bad| bad.to_string()),
         }
     }
 }
 
-/// Has the worker read the figures of a lesson. Returns what looks them up by their texts.
+/// Parses a lesson's figures in the worker, and returns a function that looks up a figure's trace by its
+/// source.
 pub async fn figures(lesson: &str) -> impl Fn(&str) -> Result<Trace, (usize, String)> + use<> {
     let mut all = Vec::new();
     for text in Outline::of(lesson).figures {
@@ -127,7 +130,7 @@ pub async fn figures(lesson: &str) -> impl Fn(&str) -> Result<Trace, (usize, Str
     move |text| all.iter().find(|(known, _)| known == text).map_or(Err(Default::default()), |it| it.1.clone())
 }
 
-/// The list of lessons in the address, or else the site's. Without either it is empty.
+/// Returns the lesson list from the URL's query, or else the site's. The list is empty if there is neither.
 pub async fn list() -> Rc<List> {
     if let Some(list) = LIST.with_borrow(Clone::clone) {
         return list;
@@ -142,12 +145,12 @@ pub async fn list() -> Rc<List> {
     list
 }
 
-/// The course of the site's list and of the dropped lessons.
+/// Builds the course from the site's lesson list and the lessons dropped on the page.
 pub async fn course() -> Course {
     course_of(&*list().await, &dropped::ids()).await
 }
 
-/// The course of a list and of these dropped lessons.
+/// Builds a course from `list` and the `dropped` lessons.
 pub async fn course_of(list: &List, dropped: &[&'static str]) -> Course {
     let ask = |id: &'static str| {
         (
@@ -157,7 +160,7 @@ pub async fn course_of(list: &List, dropped: &[&'static str]) -> Course {
             })),
         )
     };
-    // All are asked for before the first is awaited.
+    // Start all fetches before awaiting any, so that they run concurrently.
     let asked: Vec<_> =
         list.entries.iter().map(|entry| entry.id).chain(dropped.iter().copied()).map(ask).collect();
     if asked.is_empty() {

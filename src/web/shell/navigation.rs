@@ -1,4 +1,4 @@
-//! Opens what an address names. It wins over whatever was open.
+//! Opens the route in the URL, which takes precedence over whatever was open.
 
 use lightcone_app::route::Route;
 use lightcone_app::shell::Screen;
@@ -41,18 +41,18 @@ pub fn open(host: Host, route: Route) {
     }
 }
 
-/// Opens what is put into the address while the page is open, and has the address follow the screen.
+/// Keeps the URL and the screen in sync, in both directions, while the page is open.
 pub fn watch(host: Host) {
     if frame::is_framed() {
         dom::listen(&window(), "click", |event: MouseEvent| follow_in_place(&event));
     }
     dom::listen::<web_sys::Event>(&window(), "hashchange", move |_| open_address(host));
-    // It may have changed while the page was starting.
+    // The URL may have changed during start-up.
     if address::has_changed() {
         open_address(host);
     }
     follow(move || {
-        // The session writes all addresses, since its dialogs have their own.
+        // Once there is a session, it writes the URL instead, because its dialogs have their own routes.
         if let Some(wanted) = host.screen().route().filter(|_| host.session().is_none() && !host.is_waiting())
         {
             address::write_screen(&parse(&fragment()), &wanted);
@@ -70,7 +70,7 @@ fn open_address(host: Host) {
     entry::carry_over();
     let is_guided = || host.session().map_or_else(form::wants_guided, |session| session.is_guided());
     if is_bare && !host.is_embedded && untrack(|| !host.screen().without_draw().is_session() || is_guided()) {
-        // Back has led to the bare address, at which the front page was shown.
+        // The Back button has returned to the URL without a fragment, which showed the front page.
         return open(host, Route::Front);
     }
     let route = parse(&asked);
@@ -87,7 +87,7 @@ fn open_address(host: Host) {
     });
 }
 
-/// Follows a link within the page through [`go`].
+/// Handles a click on an in-page link with [`go`], so that an iframe adds no history entry.
 fn follow_in_place(event: &MouseEvent) {
     let is_plain = !(event.default_prevented() || event.ctrl_key() || event.meta_key() || event.shift_key());
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok()).filter(|_| is_plain);
@@ -98,7 +98,7 @@ fn follow_in_place(event: &MouseEvent) {
     }
 }
 
-/// Goes on in the Lab from the run of this link. An embedded page has no Lab, and opens a tab for it.
+/// Opens the run of `link` in the Lab. An embedded page has no Lab, so it opens a new tab.
 pub fn continue_in_lab(host: Host, link: String) {
     if host.is_embedded {
         let _ = window().open_with_url(&(address::base() + &Route::LinkInLab(link).to_fragment()));

@@ -1,6 +1,7 @@
-//! The next thing to do, as this browser's storage and the site's list of lessons give it, and the button that leads there.
+//! Determines the next item of the learning path from browser storage and the site's lesson list, and builds
+//! the button that opens it.
 //!
-//! It needs no session.
+//! This module does not need a session.
 
 use std::cell::Cell;
 
@@ -17,16 +18,17 @@ use crate::kit::{frame, storage};
 use crate::shell::host::Host;
 use crate::shell::{address, form, library};
 
-/// The tab's text that holds the address to which the button has led last.
+/// The per-tab storage key for the URL fragment to which the learning path last led.
 const FOLLOWED: &str = "followed";
 
-/// The tab's text that is not empty while it shows the Lab. `www/start.js` reads it too.
+/// The per-tab storage key whose value is non-empty while the tab shows the Lab. `www/start.js` also reads
+/// it.
 const IN_LAB: &str = "in-lab";
 
 thread_local! {
-    /// The lesson and the step at which the button has resumed it.
+    /// The lesson id and step index at which the *Continue* button resumed a lesson, if it did.
     static RESUMED: Cell<Option<(&'static str, usize)>> = const { Cell::new(None) };
-    /// The lessons of a teacher's course, once its list has come.
+    /// The lesson ids of a teacher's course. Empty until its list has loaded.
     static LISTED: ArcRwSignal<Vec<&'static str>> = {
         let listed = ArcRwSignal::new(Vec::new());
         let own = listed.clone();
@@ -40,14 +42,14 @@ thread_local! {
     };
 }
 
-/// A thing to do, ready to be shown.
+/// The next item of the learning path, with its title and URL.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Next {
-    /// What it is.
+    /// The item of the learning path.
     pub thing: Thing,
-    /// Its name, with the step of a lesson that is under way.
+    /// The item's title. For a lesson in progress, it includes the step number.
     pub title: String,
-    /// Its address, with the `#`.
+    /// The item's URL fragment, including `#`.
     pub fragment: String,
 }
 
@@ -60,9 +62,10 @@ fn with_learner<T>(host: Host, read: impl FnOnce(Learner<'_>) -> T) -> T {
     read(Learner { stored: &storage::setting, listed: &listed, own: &library::known })
 }
 
-/// The next thing: after one that has just `ended`, or else for a learner who comes back.
+/// Returns the next item of the learning path: the one after `ended` or, if that is `None`, the one at which
+/// a returning learner continues.
 ///
-/// The calling effect runs again when the course changes, but not when the storage does.
+/// The calling effect reruns when the course changes, but not when storage does.
 pub fn after(host: Host, ended: Option<Thing>) -> Next {
     with_learner(host, |learner| {
         let thing = learner.next(ended);
@@ -80,7 +83,7 @@ pub fn after(host: Host, ended: Option<Thing>) -> Next {
     })
 }
 
-/// A thing's name in the built-in course.
+/// Returns the title of a learning path item in the built-in course.
 pub fn title(thing: Thing) -> String {
     match thing {
         Thing::Dare(dare) => dare.text(),
@@ -99,7 +102,8 @@ pub fn title(thing: Thing) -> String {
     }
 }
 
-/// A link to a thing of the path, whose screen then leads on along the path.
+/// Builds a link to a learning path item. The click is recorded, so that the item's screen then continues
+/// along the path.
 pub fn link(thing: Thing) -> El {
     let fragment = thing.route().to_fragment();
     el("a")
@@ -107,7 +111,8 @@ pub fn link(thing: Thing) -> El {
         .on("click", move |_: web_sys::Event| storage::set_of_tab(FOLLOWED, &fragment))
 }
 
-/// What follows the Lab, for a learner whom the path or a teacher's course has brought there.
+/// Returns the item after the Lab, if the learner reached the Lab through the learning path or a teacher's
+/// course.
 pub fn after_lab(host: Host) -> Option<Next> {
     let (next, lesson) = (after(host, None), Thing::Lesson("constellation"));
     let next = match next.thing {
@@ -119,37 +124,38 @@ pub fn after_lab(host: Host) -> Option<Next> {
     (!host.is_embedded).then_some(next)
 }
 
-/// Whether the path has this thing.
+/// Returns whether the learning path contains this item.
 pub fn is_on_path(host: Host, thing: Thing) -> bool {
     with_learner(host, |learner| learner.path().contains(&thing))
 }
 
-/// Whether a thing is done.
+/// Returns whether the learner has completed this item of the learning path.
 pub fn is_done(host: Host, thing: Thing) -> bool {
     with_learner(host, |learner| learner.is_done(thing))
 }
 
-/// Whether the path has led this tab to a thing. Otherwise the learner came for its screen, and goes on there.
+/// Returns whether this tab reached the item through the learning path. If not, the learner opened its screen
+/// directly and should continue within that screen.
 pub fn has_led_to(thing: Thing) -> bool {
     storage::of_tab(FOLLOWED) == Some(thing.route().to_fragment())
 }
 
-/// Whether the button has resumed a lesson at this step.
+/// Returns whether the *Continue* button resumed `lesson` at `step`.
 pub fn has_resumed(lesson: &str, step: usize) -> bool {
     RESUMED.get().is_some_and(|resumed| resumed == (lesson, step))
 }
 
-/// How many things of the module or of a listed course are done, and how many it has.
+/// Returns the number of completed items and the total number of items in the module or custom course.
 pub fn how_far(host: Host) -> (usize, usize) {
     with_learner(host, |learner| learner.how_far())
 }
 
-/// How many of these things are done.
+/// Returns how many of the given items the learner has completed.
 pub fn done_of(host: Host, things: &[Thing]) -> usize {
     with_learner(host, |learner| things.iter().filter(|thing| learner.is_done(**thing)).count())
 }
 
-/// Notes that the session is shown, and its lesson if it has one.
+/// Records that the session has been shown, and its current lesson if it has one.
 pub fn note_session(lesson: Option<&str>) {
     let stored = storage::setting(LAST_LESSON);
     if stored.is_none() || lesson.is_some() && stored.as_deref() != lesson {
@@ -157,7 +163,7 @@ pub fn note_session(lesson: Option<&str>) {
     }
 }
 
-/// Notes whether this tab shows the Lab, which may have a bare address.
+/// Records whether this tab is showing the Lab, which cannot always be seen from the URL.
 pub fn note_lab(is_shown: bool) {
     if is_shown != is_in_lab() && !frame::is_framed() {
         storage::set_of_tab(IN_LAB, if is_shown { "yes" } else { "" });
@@ -168,19 +174,23 @@ fn is_in_lab() -> bool {
     storage::of_tab(IN_LAB).is_some_and(|flag| !flag.is_empty())
 }
 
-/// Whether the visitor has work to go on with. Ask once, when a screen is built: the first dare makes it true.
+/// Returns whether the visitor has earlier work to continue. Call this only once, when a screen is built,
+/// because the visitor's first dare makes it true.
 pub fn is_later_visit(host: Host) -> bool {
     !host.is_embedded && (!form::wants_guided() || with_learner(host, |learner| learner.has_begun()))
 }
 
-/// A link to the stored session, if that was left in the Lab. A lesson's is the next thing itself.
+/// Builds a link to the stored session if it was left in the Lab. A session left in a lesson needs none,
+/// because that lesson is the next item.
 pub fn to_lab() -> Option<El> {
     (!form::wants_guided()).then(|| el("a").attr("href", &Route::Lab.to_fragment()).text(say!("next.to-lab")))
 }
 
-/// Whether an address opens the front page and not the stored session. `www/start.js` has the same rule.
+/// Returns whether the URL fragment `link` opens the front page rather than the stored session.
+/// `www/start.js` has the same rule.
 ///
-/// A frame, such as a SCORM launch, resumes its session. So does the first visit after a release that noted no last lesson.
+/// An iframe, such as a SCORM launch, resumes its session. So does the first visit after a release that did
+/// not record the last lesson.
 pub fn opens_front(link: &str, has_session: bool) -> bool {
     let resumes = match storage::setting(LAST_LESSON).filter(|_| !frame::is_framed()) {
         Some(_) => is_in_lab(),
@@ -190,7 +200,7 @@ pub fn opens_front(link: &str, has_session: bool) -> bool {
 }
 
 impl Next {
-    /// Goes there; from an embedded page, in a new tab.
+    /// Navigates to this item. An embedded page opens it in a new tab.
     pub fn go(&self, host: Host) {
         storage::set_of_tab(FOLLOWED, &self.thing.route().to_fragment());
         RESUMED.set(match self.thing {
@@ -206,22 +216,23 @@ impl Next {
         }
     }
 
-    /// The primary button at an ending: "Up next: TITLE →".
+    /// Builds the primary button "Up next: TITLE →" for the end of an activity.
     pub fn button(&self, host: Host) -> El {
         self.plain_button(host).class_by("primary", || true)
     }
 
-    /// The same for a screen that makes it primary once its task is done.
+    /// Builds the "Up next" button without the primary style, for screens that add that style once their task
+    /// is done.
     pub fn plain_button(&self, host: Host) -> El {
         self.labelled(host, &say!("lesson.next-is", what = self.title))
     }
 
-    /// The primary button beside a heading that has the title: "Continue →".
+    /// Builds the primary button "Continue →", for use beside a heading that already shows the item's title.
     pub fn continue_button(&self, host: Host) -> El {
         self.named_button(host, say!("next.continue"))
     }
 
-    /// The primary button with another label.
+    /// Builds a primary button with a custom `label` that opens this item.
     pub fn named_button(&self, host: Host, label: &str) -> El {
         self.labelled(host, label).class_by("primary", || true)
     }

@@ -1,4 +1,4 @@
-//! A notice: one sentence on what happened, and a way out.
+//! Notices, which consist of one sentence about what happened and an optional action.
 
 use lightcone_app::Dialog;
 use lightcone_app::shell::Screen;
@@ -10,9 +10,10 @@ use crate::kit::storage;
 use crate::kit::words::say;
 use crate::shell::host::{Host, Request};
 
-/// The notice that work is not stored. Every screen has it, and so has the exercises' dialog, which covers the screen's.
+/// Returns a view of the warning that work is not being saved, because storage is blocked or full. Every
+/// screen shows it, as does the exercise dialog, which covers the screen's copy.
 pub fn unstored(host: Host, has_ways_out: bool) -> impl Fn() -> Vec<El> {
-    // Many browsers block the storage of every frame from another site.
+    // Do not warn when embedded, because many browsers block storage in all cross-site iframes.
     let is_blocked = storage::is_blocked() && !host.is_embedded;
     let is_dismissed = RwSignal::new(false);
     let is_shown = Memo::new(move || (is_blocked || storage::is_full()) && !is_dismissed.get());
@@ -45,7 +46,7 @@ pub fn unstored(host: Host, has_ways_out: bool) -> impl Fn() -> Vec<El> {
     }
 }
 
-/// A sentence with its way out, and a button that dismisses it.
+/// Builds a notice with a message, an optional action and a dismiss button.
 pub fn notice(says: &str, warns: bool, way_out: Option<El>, dismiss: impl Fn() + 'static) -> El {
     el("div")
         .class(if warns { "notice warns" } else { "notice" })

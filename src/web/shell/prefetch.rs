@@ -1,4 +1,5 @@
-//! Loads what the other screens need, so that they open without a network. `www/loader.js` fetches their modules.
+//! Prefetches the resources of the other screens, so that they open offline. `www/loader.js` fetches their
+//! modules.
 
 use std::cell::Cell;
 use std::time::Duration;
@@ -11,17 +12,18 @@ use crate::kit::el::{el, mount};
 use crate::kit::prelude::*;
 use crate::kit::{code_field, dom, frame, judge, loader, reading, texts};
 
-/// Until then the first click has the network and the processor to itself.
+/// The delay before prefetching starts, so that it does not compete with the visitor's first click for
+/// network and CPU.
 const DELAY: Duration = Duration::from_secs(10);
 
-/// The texts that screens show beside lessons and recaps.
+/// The text files to prefetch in addition to the lessons and recaps.
 const TEXTS: [&str; 5] = ["notation.md", "reference.md", "topics.txt", "teach.md", "guides/index.md"];
 
 thread_local! {
     static WAS_INTERRUPTED: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Begins after a delay, and after a failure goes on when the network returns.
+/// Schedules prefetching after a delay. If it fails, it is retried when the browser is back online.
 pub fn schedule() {
     if frame::is_embedded() || loader::is_thrifty() {
         return;
@@ -35,7 +37,7 @@ pub fn schedule() {
     });
 }
 
-/// Returns whether everything came.
+/// Prefetches all resources, and returns whether every one of them loaded.
 async fn load_all() -> bool {
     let lessons = syllabus::topics().chain(syllabus::beside_course());
     let lessons = lessons.map(|topic| format!("lessons/{}.md", topic.id));
@@ -47,7 +49,8 @@ async fn load_all() -> bool {
     (!has_judge || load_tools().await) && has_lessons
 }
 
-/// The content policy lets a worker start only from the server's script, so the workers are started now and kept.
+/// Prefetches the editor, the workers and their texts. The workers are started now and kept, because the
+/// content security policy only lets them start from the server's script.
 async fn load_tools() -> bool {
     code_field::preload();
     load_script("course-maker", "maker.js");
@@ -56,7 +59,7 @@ async fn load_tools() -> bool {
         && texts::prefetch(texts::GALLERY.into_iter().chain(TEXTS).map(str::to_owned).collect()).await
 }
 
-/// Loads the script that defines an element, unless it has come.
+/// Loads the script that defines the custom element `tag`, unless it is already defined.
 fn load_script(tag: &str, script: &str) {
     if el(tag).raw().matches(":defined") != Ok(true) {
         mount(&[el("script").attr("src", &format!("{script}{}", texts::build()))]);

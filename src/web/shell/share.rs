@@ -1,4 +1,4 @@
-//! The dialog *Share* of every screen: links and a frame for another page, each with a button that copies it.
+//! The *Share* dialog used by every screen: links and an iframe snippet, each with a copy button.
 
 use lightcone_course::lesson::syllabus::Course;
 use wasm_bindgen::JsCast;
@@ -13,32 +13,36 @@ use crate::kit::{dom, language};
 use crate::shell::address;
 use crate::shell::library::dropped;
 
-/// Gives each frame of a page the height that it reports. The manual has the same lines.
+/// A script for host pages that resizes each iframe to the height that it reports. The manual contains the
+/// same script.
 const FOLLOW: &str = include_str!("share/follow.txt");
 
-/// What a screen shares.
+/// The content that a screen offers in the *Share* dialog.
 #[derive(Clone)]
 pub struct Sharing {
-    /// Its name, for the dialog's heading and the frame.
+    /// The title for the dialog's heading and for the iframe.
     pub title: String,
-    /// Whole addresses with their labels, the main one first.
+    /// The links to share, as pairs of label and full URL. The main link comes first.
     pub links: Vec<(&'static str, String)>,
-    /// The frame's fragment, with its `#`.
+    /// The URL fragment for the iframe snippet, including `#`.
     pub framed: String,
 }
 
-/// The dialog of the screens that add nothing to it. It is open while there is a `sharing`.
+/// Builds the *Share* dialog for screens that add no content of their own. It is open while `sharing` is
+/// `Some`.
 pub fn dialog(sharing: RwSignal<Option<Sharing>>) -> El {
     const ID: &str = "share-screen";
     let content = move || sharing.get().map_or_else(Vec::new, |it| sheet(ID, &it, Vec::new()));
     dialog::sheet(ID, move || sharing.with(Option::is_some), move || sharing.set(None), content)
 }
 
-/// The content of the dialog `id`. A screen's `own` elements follow the main link.
+/// Builds the content of the *Share* dialog with the element id `id`. A screen's `own` elements follow the
+/// main link.
 pub fn sheet(id: &str, Sharing { title, links, framed }: &Sharing, own: Vec<El>) -> Vec<El> {
     let [src, name] = [&format!("{}?embed{framed}", address::base()), title]
         .map(|text| text.replace('&', "&amp;").replace('"', "&quot;"));
-    // Never wider than its column. On a phone, where the text stands below the picture, it is higher.
+    // The iframe is never wider than its column. It is taller on a phone, where the text is below the
+    // picture.
     let frame = format!(include_str!("share/frame.txt"), src = src, title = name);
     let mut links = links.iter().enumerate().map(|(nth, (label, link))| {
         field(nth, label, link, if nth == 0 { say!("share.copy-link") } else { say!("share.copy") })
@@ -58,7 +62,8 @@ pub fn sheet(id: &str, Sharing { title, links, framed }: &Sharing, own: Vec<El>)
     vec![head(id, &say!("share.title", title)), body]
 }
 
-/// The address of `learn/ID/`, if the site has that page and no dropped file replaces its lesson. The pages are in English.
+/// Returns the URL of the page `learn/ID/`, if the site has it and no dropped file replaces its lesson. These
+/// pages exist only in English, so other languages get `None`.
 ///
 /// The site's build lists them: see `src/pack/previews.rs`.
 pub fn preview(id: &str, lesson: &str) -> Option<String> {
@@ -69,18 +74,20 @@ pub fn preview(id: &str, lesson: &str) -> Option<String> {
     Some(format!("{folder}/learn/{id}/"))
 }
 
-/// The same for a page that gives answers away, which a course with a title does not offer.
+/// Returns the URL of the notes page `id`, if available. Notes give away answers, so a course with its own
+/// title does not offer them.
 pub fn notes(course: Course, id: &str) -> Option<String> {
     preview(id, id).filter(|_| course.title.is_empty())
 }
 
-/// The address of the list of these pages, on the same terms.
+/// Returns the URL of the index of notes pages, unless the course has its own title or the page is
+/// translated.
 pub fn list_of_notes(course: Course) -> Option<String> {
     let list = document().query_selector("link[rel=index]").ok()??.get_attribute("href");
     list.filter(|_| course.title.is_empty() && language::folder().is_none())
 }
 
-/// A text under its label, and the button that copies it. The first button has the focus.
+/// Builds a labelled read-only text field with a copy button. The button of the first field gets the focus.
 fn field(nth: usize, label: &str, text: &str, action: &str) -> El {
     let id = format!("share-label-{nth}");
     let area = el("textarea").attrs(&[("readonly", ""), ("rows", "2"), ("aria-labelledby", &id)]).text(text);
@@ -95,7 +102,7 @@ fn field(nth: usize, label: &str, text: &str, action: &str) -> El {
     ])
 }
 
-/// Copies a field's text, and says whether that worked.
+/// Copies the text of `field` to the clipboard, and shows in `status` whether that worked.
 async fn copy(field: El, status: El) {
     let Some(field) = field.cast::<HtmlTextAreaElement>() else { return };
     if let Ok(Some(earlier)) = document().query_selector(".share-field [role=status]:not(:empty)") {
@@ -106,7 +113,7 @@ async fn copy(field: El, status: El) {
     status.raw().set_text_content(Some(says));
 }
 
-/// Selects a field's text, and tries the older way to copy, which needs no permission.
+/// Selects the field's text and tries to copy it with the legacy `execCommand`, which needs no permission.
 fn copy_selected(field: &HtmlTextAreaElement) -> bool {
     dom::focus(field);
     field.select();

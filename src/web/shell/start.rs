@@ -1,4 +1,5 @@
-//! The parts of the start that every screen needs: language, address and storage, and the handover from the first picture.
+//! The start-up steps that every screen needs: loading the language, reading the URL and storage, and
+//! replacing the static start-up picture.
 
 use lightcone_app::route::{Form, Route};
 use lightcone_app::shell::Screen;
@@ -12,20 +13,20 @@ use crate::shell::host::Host;
 use crate::shell::library::{self, dropped};
 use crate::shell::{address, form, next, prefetch};
 
-/// What the page is opened with.
+/// The URL and stored state with which the page was opened.
 pub struct Visit {
-    /// Why the language that was asked for is not shown.
+    /// The reason why the page cannot be shown in the requested language, if any.
     pub untranslated: Option<String>,
-    /// The address's fragment.
+    /// The URL fragment with which the page was opened.
     pub link: String,
-    /// What that names.
+    /// The route that the URL fragment resolves to.
     pub route: Route,
-    /// What this tab left last time.
+    /// The state that this tab stored on its previous visit.
     pub found: Found,
 }
 
 impl Visit {
-    /// Loads the language, reads the address, and gives this tab its identity.
+    /// Loads the language, resolves the URL, and assigns this tab its identity in storage.
     pub async fn begin() -> Self {
         let untranslated = language::load().await;
         let link = address::take();
@@ -34,7 +35,7 @@ impl Visit {
         Self { untranslated, link, route, found }
     }
 
-    /// The first screen, if it is one that owns its state.
+    /// Returns the initial screen if it has its own state, and so can be shown without the session.
     pub fn screen(&self) -> Option<Screen> {
         let is_guided = form::wants_guided();
         match self.route.clone() {
@@ -49,7 +50,8 @@ impl Visit {
         }
     }
 
-    /// Whether any screen needs the session: it shows these notices, resumes after a bug, and reports to a SCORM platform.
+    /// Returns whether the session must start whatever the screen: to show a language or browser notice, to
+    /// resume after a crash, or to report to a SCORM platform.
     pub fn needs_session(&self) -> bool {
         self.untranslated.is_some()
             || dom::is_old_browser()
@@ -58,7 +60,8 @@ impl Visit {
     }
 }
 
-/// Gives a host without a session the site's course. Mistakes in its list are the session's notices, so they start it.
+/// Loads the site's course into a host that has no session. If the lesson list has errors, the session is
+/// started so that it can report them.
 pub async fn list_course(host: Host) {
     let list = library::list().await;
     if !list.problems.is_empty() {
@@ -68,21 +71,21 @@ pub async fn list_course(host: Host) {
     }
 }
 
-/// Builds the page, and has it take the first picture's place.
+/// Builds the page with `build`, and then removes the static start-up picture.
 pub fn run(build: impl FnOnce(Owner)) {
     let _ = any_spawner::Executor::init_wasm_bindgen();
-    // Owns all signals and effects that are made in here.
+    // Owns all the signals and effects that `build` creates.
     let owner = Owner::new();
     owner.with(|| build(owner.clone()));
-    // They live as long as the document.
+    // They must live as long as the document.
     std::mem::forget(owner);
-    // The program's picture is painted in the first frame, and seen in the second.
+    // The real picture is painted in the first frame, and is visible in the second.
     request_animation_frame(|| request_animation_frame(take_over));
     prefetch::schedule();
 }
 
-/// Takes away what stood there before the program came. What was clicked or typed until now is done by the script that
-/// loaded it: see `www/start.js`.
+/// Removes the static start-up picture and announces that the page is ready. `www/start.js` then replays what
+/// was clicked or typed during loading.
 fn take_over() {
     if let Some(boot) = dom::by_id("boot") {
         boot.remove();

@@ -1,23 +1,24 @@
-//! Light, dark, or as the system has it. All colours follow an attribute of the root element.
+//! The colour theme: light, dark or the system default. All colours depend on an attribute of the root
+//! element.
 
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, storage};
 
-/// The learner's choice.
+/// The user's colour theme preference.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Theme {
-    /// As the system has it.
+    /// Follow the system's colour scheme.
     #[default]
     System,
-    /// Light.
+    /// Always use the light theme.
     Light,
-    /// Dark.
+    /// Always use the dark theme.
     Dark,
 }
 
 impl Theme {
-    /// All choices with their names in the menu.
+    /// Returns all themes with their menu labels.
     pub fn all() -> [(Self, &'static str); 3] {
         [
             (Self::System, say!("theme.system")),
@@ -26,7 +27,7 @@ impl Theme {
         ]
     }
 
-    /// The choice that was made before.
+    /// Loads the theme preference from browser storage.
     pub fn stored() -> Self {
         match storage::setting("theme").as_deref() {
             Some("light") => Self::Light,
@@ -35,7 +36,7 @@ impl Theme {
         }
     }
 
-    /// Whether it is dark now.
+    /// Returns whether this preference currently results in the dark theme.
     pub fn is_dark(self) -> bool {
         match self {
             Self::System => dom::matches("(prefers-color-scheme: dark)"),
@@ -53,9 +54,10 @@ impl Theme {
     }
 }
 
-/// Has the document follow the choice, and the choice stored.
+/// Installs an effect that applies `theme` to the document and saves it.
 pub fn follow(theme: RwSignal<Theme>) {
-    // Paper is white, and what is painted for a dark ground is not painted anew for it.
+    // Paper is white, and pictures painted for a dark background are not repainted for print, so they must be
+    // inverted.
     dom::listen::<web_sys::Event>(&window(), "beforeprint", move |_| {
         if let Some(root) = document().document_element() {
             let _ = root.toggle_attribute_with_force("data-inverts", theme.get_untracked().is_dark());

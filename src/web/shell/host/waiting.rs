@@ -1,4 +1,5 @@
-//! Waits for a screen's chunks and for the start of the session. Only the last thing that the visitor asked for is shown.
+//! Defers navigation until a screen's code has loaded or the session has started. Only the visitor's latest
+//! request takes effect.
 
 use js_sys::Promise;
 use lightcone_app::shell::Screen;
@@ -13,17 +14,18 @@ use crate::shell::address;
 
 #[derive(Default)]
 pub(super) struct Waiting {
-    /// How many waits have begun.
+    /// The number of waits started so far, which also identifies the latest one.
     count: u32,
-    /// Whether the last of them goes on.
+    /// Whether the latest wait is still pending.
     is_waiting: bool,
-    /// Starts the session. It is taken at the first need.
+    /// The future that starts the session. It is taken when the session is first needed.
     start: Option<Later<()>>,
-    /// The promise that the session has started.
+    /// A promise that resolves once the session has started.
     started: Option<Promise>,
 }
 
-/// What has to be loaded for a screen. Practice comes with the session, whose lessons show problems too.
+/// Returns the code split point that `screen` needs. Practice is bundled with the session, because lessons
+/// show problems too.
 pub fn split_point(screen: &Screen) -> SplitPoint {
     match screen {
         Screen::Front | Screen::Play(_) => SplitPoint::Play,
@@ -40,12 +42,13 @@ pub fn split_point(screen: &Screen) -> SplitPoint {
 }
 
 impl Host {
-    /// Sets what starts the session. It is first polled when the session is needed and its chunks are loaded.
+    /// Sets the future that starts the session. It is first polled when the session is needed and its code
+    /// has loaded.
     pub fn start_session_by(self, start: Later<()>) {
         self.waiting.update_value(|waiting| waiting.start = Some(start));
     }
 
-    /// Waits until the session has started.
+    /// Starts the session if necessary, and waits until it has started.
     pub async fn start_session(self) {
         SplitPoint::Session.load().await;
         let started = self.waiting.try_update_value(|waiting| {
@@ -66,7 +69,7 @@ impl Host {
         if point == SplitPoint::Session { self.session().is_some() } else { point.is_loaded() }
     }
 
-    /// Calls `then` when a split point is ready, unless the visitor asks for something else before.
+    /// Calls `then` when the split point is ready, unless the visitor navigates elsewhere first.
     pub(super) fn after(self, point: SplitPoint, then: Box<dyn FnOnce()>) {
         let wait = self.begin_wait();
         spawn_local(async move {
@@ -80,26 +83,27 @@ impl Host {
         });
     }
 
-    /// Begins a wait in place of any other, and returns its number.
+    /// Starts a wait that supersedes any pending one, and returns its sequence number.
     pub(in crate::shell) fn begin_wait(self) -> u32 {
         self.stop_waiting();
         self.waiting.update_value(|waiting| (waiting.count, waiting.is_waiting) = (waiting.count + 1, true));
         self.waiting.with_value(|waiting| waiting.count)
     }
 
-    /// Ends a wait. Returns whether its result is still wanted.
+    /// Ends the wait with this sequence number, and returns whether its result is still wanted.
     pub(in crate::shell) fn end_wait(self, wait: u32) -> bool {
         let is_wanted = self.waiting.with_value(|waiting| waiting.is_waiting && waiting.count == wait);
         self.waiting.update_value(|waiting| waiting.is_waiting &= !is_wanted);
         is_wanted && !address::has_changed()
     }
 
-    /// Whether something is on its way. The address may name it already, and must stay.
+    /// Returns whether a navigation is waiting for something to load. The URL may already name its
+    /// destination, and must not be overwritten.
     pub fn is_waiting(self) -> bool {
         self.waiting.with_value(|waiting| waiting.is_waiting)
     }
 
-    /// Gives up the present wait. What is on its way still comes.
+    /// Cancels the pending wait. Downloads that are in progress continue.
     pub(in crate::shell) fn stop_waiting(self) {
         self.waiting.update_value(|waiting| waiting.is_waiting = false);
         loader::dismiss();

@@ -1,4 +1,4 @@
-//! Passes a host page's commands to the session, in order. A refused one is answered with `{ error }`.
+//! Passes a host page's commands to the session, in order. A rejected command gets the reply `{ error }`.
 
 use std::collections::VecDeque;
 
@@ -11,9 +11,9 @@ use crate::kit::dom;
 use crate::kit::prelude::*;
 use crate::shell::host::Host;
 
-/// Takes commands from the parent window, and from no other.
+/// Listens for commands from the parent window, ignoring all other windows.
 pub fn watch(host: Host) {
-    // A command stays at the front while it is carried out.
+    // A command stays at the front of the queue while it executes.
     let queue = StoredValue::new_local(VecDeque::<JsValue>::new());
     let work_off = move || async move {
         host.start_session().await;

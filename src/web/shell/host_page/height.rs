@@ -1,37 +1,40 @@
-//! The height that a frame needs to show all of its screen.
+//! Computes the iframe height needed to show the whole screen.
 //!
-//! A screen fills its frame, and its picture takes what is left. So the frame needs its present height, less the picture's, plus
-//! the picture's `--wanted` of `www/style/frame.css`. That sum does not depend on the frame, so a host can follow it.
+//! A screen fills its iframe, and its picture takes the remaining space. The required height is therefore the
+//! current height, minus the picture's height, plus the picture's `--wanted` value from
+//! `www/style/frame.css`. The result does not depend on the iframe's size, so a host page can safely resize
+//! to it.
 
 use web_sys::Element;
 
 use crate::kit::dom::{self, pixels};
 use crate::kit::prelude::*;
 
-/// What takes the room that is left. The first that is shown counts.
+/// The CSS selectors of the pictures that fill the remaining height. The first visible match is used.
 const PICTURES: [&str; 3] =
     [".playground, .sketch, .step-figure, .game-picture, .app", ".guided-stage > .pic", ".board-place"];
 
-/// The screens whose layout is made for a frame.
+/// The CSS selector for screens whose layout is designed for an iframe.
 const FRAMED: &str = ".forms > :is(.is-embedded:not(.is-lecture), .is-framed)";
 
-/// The height of any other layout's picture with its header, in pixels.
+/// The height assumed for the picture and header in layouts that are not designed for an iframe, in pixels.
 const PAGE: f64 = 720.0;
 
-/// What is allowed for the margins around a part of the text, in pixels.
+/// The allowance for the margins around each block of text, in pixels.
 const MARGIN: f64 = 10.0;
 
-/// The height, in whole pixels.
+/// Returns the height that the iframe needs, in whole pixels.
 pub fn wanted() -> f64 {
     let Some(root) = first_shown(FRAMED) else { return whole_page().ceil() };
     let of_picture = PICTURES.into_iter().find_map(first_shown).map(|picture| with(&root, &picture));
     let of_text = first_shown(".guided-main > .say").filter(is_beside_picture);
     let of_text = of_text.map(|text| with(&root, &text));
-    // The tenth keeps a rounding error from adding a pixel.
+    // Subtracting 0.1 keeps a rounding error from adding a pixel.
     (of_picture.unwrap_or(PAGE).max(of_text.unwrap_or(0.0)) - 0.1).ceil()
 }
 
-/// A page with its header is laid out by the window's height, so only its text is measured.
+/// Returns the height needed by a full page with its header. Its layout depends on the window's height, so
+/// only its text is measured.
 fn whole_page() -> f64 {
     match first_shown(".guided-main > .say").filter(is_beside_picture) {
         Some(text) => PAGE.max(need(&text) + 10.0 * MARGIN),
@@ -39,7 +42,8 @@ fn whole_page() -> f64 {
     }
 }
 
-/// The height of the screen if `part` had what it needs, and nothing around it scrolled.
+/// Returns the height that `root` would have if `part` had its natural height and none of its ancestors had
+/// to scroll.
 fn with(root: &Element, part: &Element) -> f64 {
     let around = std::iter::successors(part.parent_element(), |it| it.parent_element());
     let scrolling = around.filter(|it| dom::style(it, "overflow-y") == "auto");
@@ -47,7 +51,7 @@ fn with(root: &Element, part: &Element) -> f64 {
     height(root) + f64::from(hidden) - height(part) + need(part)
 }
 
-/// The height that an element needs, however far it is stretched or squeezed.
+/// Returns the natural height of `element`, regardless of how it is currently stretched or squeezed.
 fn need(element: &Element) -> f64 {
     let wanted = pixels(element, "--wanted");
     let is = |selector| element.matches(selector) == Ok(true);
@@ -85,7 +89,8 @@ fn all(selector: &str) -> Vec<Element> {
     (0..found.length()).filter_map(|nth| wasm_bindgen::JsCast::dyn_into(found.item(nth)?).ok()).collect()
 }
 
-/// A dialog can have a picture too.
+/// Returns the first visible element that matches `selector`, ignoring dialogs, which can contain pictures
+/// too.
 fn first_shown(selector: &str) -> Option<Element> {
     all(selector).into_iter().find(|it| it.client_width() > 0 && matches!(it.closest("dialog"), Ok(None)))
 }

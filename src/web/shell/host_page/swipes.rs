@@ -1,7 +1,9 @@
-//! In a frame, a finger that moves up or down at once scrolls, and the pictures do not hear of it. One that starts sideways, rests
-//! first, or holds a handle with `touch-action: none` drags as usual.
+//! Lets vertical swipes scroll the host page when this page is in an iframe, by hiding them from the
+//! pictures. A touch still drags if it starts sideways, rests first, or is on a handle with
+//! `touch-action: none`.
 //!
-//! A browser reports the first moves of a swipe before it starts to scroll, and those would turn a dial or move an event.
+//! Browsers report the first movements of a swipe before they start scrolling, and those would otherwise turn
+//! a dial or move an event.
 
 use std::cell::Cell;
 
@@ -11,13 +13,13 @@ use web_sys::{Element, Event, PointerEvent};
 use crate::kit::dom;
 use crate::kit::prelude::*;
 
-/// How far a finger moves before its direction counts, in pixels.
+/// The distance that a finger must move before its direction is classified, in pixels.
 const MIN_MOVE: f64 = 8.0;
 
-/// How many times further a swipe goes up or down than sideways.
+/// The ratio of vertical to horizontal movement above which a touch counts as a swipe.
 const MIN_SLOPE: f64 = 1.5;
 
-/// How long a finger rests to drag in any direction, in milliseconds.
+/// The time for which a finger must rest before it can drag in any direction, in milliseconds.
 const REST: f64 = 300.0;
 
 #[derive(Clone, Copy)]
@@ -31,7 +33,8 @@ thread_local! {
     static TOUCH: Cell<Touch> = const { Cell::new(Touch::Drag) };
 }
 
-/// A listener for `touchmove`, on what can be dragged although a swipe may start there.
+/// Prevents scrolling if the current touch is a drag. Use it as the `touchmove` listener of draggable
+/// elements on which a swipe may also start.
 #[expect(clippy::needless_pass_by_value, reason = "listeners are given the event itself")]
 pub fn keep_drag(event: Event) {
     if matches!(TOUCH.get(), Touch::Drag) && event.cancelable() {
@@ -39,7 +42,7 @@ pub fn keep_drag(event: Event) {
     }
 }
 
-/// Holds back the moves of swipes.
+/// Installs the listeners that detect swipes and stop their `pointermove` events from propagating.
 pub fn watch() {
     if let Some(root) = document().document_element() {
         let _ = root.class_list().add_1("has-host");
@@ -61,7 +64,7 @@ pub fn watch() {
             return;
         }
         if let Touch::Undecided { x, y, since } = TOUCH.get() {
-            // The frame has not scrolled yet, so its coordinates still hold.
+            // The iframe has not scrolled yet, so its coordinates are still comparable.
             let [across, down] = [event.client_x() - x, event.client_y() - y].map(|by| f64::from(by.abs()));
             if across.max(down) >= MIN_MOVE {
                 let is_swipe = down > MIN_SLOPE * across && event.time_stamp() - since < REST;

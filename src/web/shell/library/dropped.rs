@@ -7,15 +7,15 @@ use lightcone_course::lesson::{Report, id_of};
 use crate::kit::prelude::*;
 use crate::kit::storage;
 
-/// The stored settings that hold their texts, each behind its id.
+/// The prefix of the storage keys for dropped lessons. The lesson's id follows it.
 const STORED: &str = "own-lesson-";
 
 thread_local! {
-    /// Ids and texts, in the order of the ids.
+    /// The id and source of each dropped lesson, sorted by id.
     static TEXTS: RefCell<Vec<(&'static str, String)>> = RefCell::new(stored());
 }
 
-/// A file's report, and the id of its lesson if that can be shown.
+/// A file's lint report, and its lesson's id if the lesson is usable.
 pub type Linted = (Report, Option<&'static str>);
 
 fn stored() -> Vec<(&'static str, String)> {
@@ -25,7 +25,7 @@ fn stored() -> Vec<(&'static str, String)> {
         let Some(text) = storage::setting(&old) else { continue };
         let new = format!("{STORED}{id}");
         if old != new {
-            // The name has become reserved. The text moves to its new id, unless that is taken.
+            // The name has since become reserved. Move the lesson to its new id, unless that is taken.
             if storage::setting(&new).is_some() {
                 continue;
             }
@@ -44,23 +44,23 @@ fn put(all: &mut Vec<(&'static str, String)>, id: &'static str, text: String) {
     all.insert(all.partition_point(|(known, _)| *known < id), (id, text));
 }
 
-/// Their ids, in order.
+/// Returns the ids of the dropped lessons, sorted.
 pub fn ids() -> Vec<&'static str> {
     TEXTS.with_borrow(|all| all.iter().map(|(id, _)| *id).collect())
 }
 
-/// The text of one.
+/// Returns the source of the dropped lesson `id`, if there is one.
 pub fn text(id: &str) -> Option<String> {
     TEXTS.with_borrow(|all| all.iter().find(|(known, _)| *known == id).map(|(_, text)| text.clone()))
 }
 
-/// Stores a lesson's text.
+/// Stores the source of a dropped lesson.
 pub fn keep(id: &'static str, text: String) {
     storage::set_setting(&format!("{STORED}{id}"), &text);
     TEXTS.with_borrow_mut(|all| put(all, id, text));
 }
 
-/// Removes a lesson's text.
+/// Removes a dropped lesson from storage.
 pub fn forget(id: &str) {
     storage::forget_setting(&format!("{STORED}{id}"));
     TEXTS.with_borrow_mut(|all| all.retain(|(known, _)| *known != id));

@@ -1,4 +1,5 @@
-//! The lists that teachers make: the draft of *Make a course*, kept as the text of a `course.txt`, and the list in a link.
+//! Lesson lists created by teachers: the draft in *Make a course*, which is stored in the format of
+//! `course.txt`, and lists given in a URL.
 
 use lightcone_app::hand_in::derived;
 use lightcone_course::lesson::Problem;
@@ -9,42 +10,44 @@ use crate::kit::prelude::*;
 use crate::kit::storage;
 use crate::kit::words::say;
 
-/// The stored setting that holds the draft.
+/// The storage key for the draft course.
 const DRAFT: &str = "made-course";
 
-/// The title of a link that gives none.
+/// The default title of a course whose URL specifies none.
 const UNTITLED: &str = "Lightcone";
 
-/// The draft.
+/// Loads the draft course from storage.
 pub fn draft() -> List {
     List::parse(&storage::setting(DRAFT).unwrap_or_default())
 }
 
-/// Replaces the draft by the text of a list.
+/// Replaces the draft course with `text`, which is in the format of `course.txt`.
 pub fn store(text: &str) {
     storage::set_setting(DRAFT, text);
 }
 
-/// Adds a lesson at the draft's end, unless it is in it.
+/// Appends a lesson to the draft course, unless it is already included.
 pub fn add(id: &str) {
     store(&List::parse(&(draft().write() + id)).write());
 }
 
-/// Takes a lesson out of the draft.
+/// Removes a lesson from the draft course.
 pub fn remove(id: &str) {
     let mut list = draft();
     list.entries.retain(|entry| entry.id != id);
     store(&list.write());
 }
 
-/// Whether a file of this name is a list. Notepad adds `.txt`, and a browser numbers a second download.
+/// Returns whether `name` is `course.txt`, allowing for an extra `.txt` from Notepad or the number that
+/// browsers add to repeated downloads.
 pub fn is_file_name(name: &str) -> bool {
     let name = name.to_ascii_lowercase();
     let between = name.strip_prefix("course").and_then(|rest| rest.strip_suffix(".txt"));
     between.is_some_and(|it| it == ".txt" || it.bytes().all(|byte| b" ()0123456789".contains(&byte)))
 }
 
-/// The list of an address such as `?title=Week+3&part=Time&lessons=ntp,ghost`, if it names a built-in lesson.
+/// Parses a lesson list from a URL query such as `?title=Week+3&part=Time&lessons=ntp,ghost`. Lessons that
+/// are not built in are reported as problems. Returns `None` if the query names no lesson.
 pub fn of_link() -> Option<List> {
     let mut text = String::new();
     for pair in window().location().search().ok()?.split(['?', '&']) {
