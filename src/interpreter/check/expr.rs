@@ -1,4 +1,4 @@
-//! Expressions, and where a value of one type may stand for another.
+//! Type checking and lowering of expressions.
 
 use syn::Expr;
 
@@ -11,10 +11,12 @@ use crate::items::unknown;
 use crate::types::{Int, Ty};
 use crate::value::Value;
 
-/// How deeply expressions may be nested, as by a chain of `else if`, so that the host's stack is enough to read them.
+/// Maximum expression nesting depth, including `else if` chains. It keeps the checker from overflowing the
+/// host's stack.
 const DEPTH: usize = 400;
 
-/// What an expression changes that stands where a value is expected.
+/// Returns the target of an assignment expression as text, for the hint shown when an assignment is used as a
+/// value.
 fn assigned(of: &Expr) -> Option<String> {
     use syn::BinOp::{AddAssign, DivAssign, MulAssign, RemAssign, SubAssign};
     match bare(of) {
@@ -28,7 +30,7 @@ fn assigned(of: &Expr) -> Option<String> {
     }
 }
 
-/// Whether an expression evaluates all its parts.
+/// Returns whether an expression always evaluates all of its subexpressions.
 fn is_strict(of: &Expr) -> bool {
     matches!(
         of,
@@ -43,7 +45,7 @@ fn is_strict(of: &Expr) -> bool {
     )
 }
 
-/// Refuses a pattern on the left of `=`, other than a flat tuple.
+/// Rejects a destructuring pattern on the left of `=`. Flat tuples are supported, and handled by the caller.
 fn refuse_destructuring(left: &Expr) -> Result<(), Diagnostic> {
     let is_pattern = match bare(left) {
         Expr::Call(call) => !words(&call.func).starts_with(|letter: char| letter.is_ascii_lowercase()),
@@ -61,7 +63,7 @@ fn refuse_destructuring(left: &Expr) -> Result<(), Diagnostic> {
 }
 
 impl Checker<'_> {
-    /// An expression that must have this type.
+    /// Checks an expression and coerces it to the type `ty`.
     pub(super) fn value(&mut self, of: &Expr, ty: &Ty) -> Result<Ir, Diagnostic> {
         if let (Ty::Named(name, _), Expr::Range(range)) = (ty, bare(of))
             && &**name == "Stretch"
@@ -91,7 +93,7 @@ impl Checker<'_> {
         })
     }
 
-    /// An expression; `want` is the type that would fit, as far as it is known.
+    /// Checks an expression and infers its type. `want` is the expected type, if known.
     pub(super) fn expr(&mut self, of: &Expr, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
         if self.depth == DEPTH {
             let what = format!("more than {DEPTH} expressions stand within one another");
@@ -109,7 +111,8 @@ impl Checker<'_> {
         self.recover(typed, want)
     }
 
-    /// Puts the limit on types before a result: a mismatch may be no more than its effect.
+    /// Checks the type size limit before returning `done`, since a type mismatch may only be a consequence of
+    /// exceeding that limit.
     pub(super) fn within_size<T>(
         &mut self,
         done: Result<T, Diagnostic>,
@@ -209,7 +212,7 @@ impl Checker<'_> {
         }
     }
 
-    /// The items of an array or of `vec!`, all of one type.
+    /// Checks the elements of an array or `vec!` against the element type `ty`.
     pub(super) fn items<'e>(
         &mut self,
         items: impl Iterator<Item = &'e Expr>,
@@ -229,7 +232,7 @@ impl Checker<'_> {
         };
         let items = items.map(check).collect::<Result<Vec<_>, _>>()?;
         let constant = |item: &Ir| if let Ir::Const(value) = item { Some(value.clone()) } else { None };
-        // All constant: then it can be borrowed for as long as one likes.
+        // A list of constants becomes a constant, so that it can be borrowed for `'static`.
         let all = items.iter().map(constant).collect::<Option<Vec<_>>>();
         Ok(all.map_or(Ir::List(items), |values| Ir::Const(Value::List(values))))
     }
@@ -309,7 +312,7 @@ impl Checker<'_> {
         }
     }
 
-    /// A value for a sign: a reference to a number or a truth value counts as what it points to.
+    /// Checks an operator's operand, automatically dereferencing a reference to a number or `bool`.
     pub(super) fn operand(&mut self, of: &Expr, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
         let value = self.expr(of, want)?;
         if let Ty::Ref(_, to) = self.look(&value.ty)
@@ -352,7 +355,7 @@ impl Checker<'_> {
         Ok(Typed { ir: Ir::Set(placed.at, Box::new(value), at), ty: Ty::unit() })
     }
 
-    /// `a = b` where `*a = *b` is meant.
+    /// Adds a hint to a type error if `a = b` was probably meant as `*a = *b`.
     fn through_reference(
         &self,
         fault: Diagnostic,
@@ -376,7 +379,7 @@ impl Checker<'_> {
         }
     }
 
-    /// `(a, b) = (b, a)`.
+    /// Checks a tuple assignment such as `(a, b) = (b, a)`.
     fn assign_parts(&mut self, places: &syn::ExprTuple, value: &Expr) -> Result<Typed, Diagnostic> {
         let mut placed = Vec::new();
         for place in &places.elems {
@@ -406,7 +409,7 @@ impl Checker<'_> {
         let is_mutable = reference.mutability.is_some();
         let inner = match want.map(|want| self.look(want)) {
             Some(Ty::Ref(_, to)) => Some(*to),
-            // A closure behind a reference is called as the closure itself.
+            // A reference to a closure is called like the closure itself.
             closure @ Some(Ty::Fn(..)) => closure,
             _ => None,
         };
@@ -429,7 +432,7 @@ impl Checker<'_> {
         };
         if is_mutable {
             self.may_change(&placed, &reference.expr, "borrow")?;
-            // A constant is made anew for each `&mut`.
+            // Each `&mut` borrow of a constant gets a fresh copy.
             if let At::Static(slot) = placed.at {
                 let value = Ir::Const(self.made.statics[usize::from(slot)].clone());
                 let at_temp = At::Temp(self.temp(&placed.ty), Box::new(value));

@@ -1,4 +1,4 @@
-//! Where a value of one type may stand for another, and what is said where it may not.
+//! Type coercions, and diagnostics for mismatched types.
 
 use super::{Checker, Typed};
 use crate::builtin::{FLOAT, FLOAT32, STRING};
@@ -7,11 +7,11 @@ use crate::ir::{At, Ir, Lent};
 use crate::types::Ty;
 
 impl Checker<'_> {
-    /// Makes a value stand for one of type `to`, or says why it cannot.
+    /// Coerces a value to the type `to`, or returns a type mismatch error.
     pub(super) fn fit(&mut self, value: Typed, to: &Ty, at: Spot) -> Result<Ir, Diagnostic> {
         let (from, wanted) = (self.look(&value.ty), self.look(to));
         let is_right = match (&from, &wanted) {
-            // What never has a value fits everywhere.
+            // The never type coerces to any type.
             (Ty::Never, _) => true,
             (Ty::Ref(lent, a), Ty::Ref(asked, b)) => {
                 if *asked && !lent {
@@ -46,7 +46,8 @@ impl Checker<'_> {
         if is_right { Ok(value.ir) } else { Err(self.mismatch(to, &value.ty, at)) }
     }
 
-    /// `&Vec<T>` stands for `&[T]`, `&mut T` for `&T`, `&&T` for `&T`, `&String` for `&str`.
+    /// Applies reference coercions, such as `&Vec<T>` to `&[T]`, `&mut T` to `&T`, `&&T` to `&T`, and
+    /// `&String` to `&str`.
     pub(super) fn fit_reference(
         &mut self,
         value: Typed,
@@ -100,7 +101,7 @@ impl Checker<'_> {
             return Err(self.mismatch(to, &found, at));
         }
         Ok(match (value.ir, self.look(&value.ty)) {
-            // A `&mut` that stands for a `&` is reborrowed as shared: `net.send(next(net))`.
+            // A `&mut` coerced to `&` is reborrowed as shared: `net.send(next(net))`.
             (Ir::Copy(slot @ At::Slot(_), spot), Ty::Ref(true, _)) if !is_mutable => {
                 Ir::Borrow(At::Deref(Box::new(slot)), Lent::Shared, spot)
             }
@@ -108,7 +109,7 @@ impl Checker<'_> {
         })
     }
 
-    /// Whether a type is behind more references than another can be.
+    /// Returns whether `ty` has more levels of reference than `other` can have.
     fn is_deeper(&self, ty: &Ty, other: &Ty) -> bool {
         match (self.look(ty), self.look(other)) {
             (Ty::Ref(_, ty), Ty::Ref(_, other)) => self.is_deeper(&ty, &other),
@@ -117,7 +118,8 @@ impl Checker<'_> {
         }
     }
 
-    /// What is wanted of a branch after others that gave `so_far`. A `&String` may still be followed by a `&str`.
+    /// Returns the expected type of a branch, given the type `so_far` of earlier branches. Falls back on
+    /// `want` if that type may still change, as when `&str` follows `&String`.
     pub(super) fn wanted_after(&self, so_far: &Ty, want: Option<&Ty>) -> Option<Ty> {
         let is_open = *so_far == Ty::Never
             || matches!(self.look(so_far), Ty::Ref(_, to) if self.look(&to).is(STRING) || self.look(&to).is("Vec"))
@@ -125,7 +127,8 @@ impl Checker<'_> {
         if is_open { want.cloned() } else { Some(so_far.clone()) }
     }
 
-    /// Whether earlier branches take the type of a later one: `if known { &name } else { "nobody" }`.
+    /// Returns whether earlier branches must be coerced to the type of a later one, as in
+    /// `if known { &name } else { "nobody" }`.
     pub(super) fn widens(&self, so_far: &Ty, next: &Ty) -> bool {
         let (Ty::Ref(is_mutable, owned), Ty::Ref(false, part)) =
             (self.infer.full(so_far), self.infer.full(next))
@@ -137,7 +140,7 @@ impl Checker<'_> {
             || is_mutable && self.alike(&owned, &part)
     }
 
-    /// "mismatched types", with the way out that most often is the right one.
+    /// Builds a "mismatched types" error with the most likely fix.
     pub(super) fn mismatch(&self, expected: &Ty, found: &Ty, at: Spot) -> Diagnostic {
         let (a, b) = (self.look(expected), self.look(found));
         let (shown_a, shown_b) = (self.show(&a), self.show(&b));
@@ -199,7 +202,7 @@ impl Checker<'_> {
             .help(help)
     }
 
-    /// Whether it is a list that can grow, or a part of one.
+    /// Returns whether the type is a slice, array, `Vec` or `VecDeque`.
     pub(super) fn is_list(&self, ty: &Ty) -> bool {
         match self.look(ty) {
             Ty::Slice(_) | Ty::Array(..) => true,
@@ -208,7 +211,8 @@ impl Checker<'_> {
         }
     }
 
-    /// Whether two types look the same so far, for a message.
+    /// Returns whether two types are roughly the same as inferred so far. Mainly used to choose hints in
+    /// diagnostics.
     pub(super) fn alike(&self, a: &Ty, b: &Ty) -> bool {
         let (a, b) = (self.infer.full(a), self.infer.full(b));
         a == b || self.infer.is_number(&a) && self.infer.is_number(&b) || {

@@ -1,4 +1,5 @@
-//! Where `rustc` postpones a decision until it knows more, the checker guesses. It checks a refused function again with other guesses.
+//! Backtracking for type inference. Where `rustc` defers a decision, the checker guesses, and rechecks a
+//! rejected function with different guesses.
 
 use std::cell::{Cell, RefCell};
 
@@ -9,40 +10,45 @@ use crate::ir::Function;
 use crate::items::{Body, Declared, Mode};
 use crate::types::Ty;
 
-/// How many calls of `extend` get a guess of their own. Later ones share the last.
+/// Number of `extend` calls per function whose item type is guessed independently. Later calls share the last
+/// guess.
 const MAX_EXTENDS: u32 = 3;
 
-/// How many passes may learn the parameters of closures. Each learns those of at least one.
+/// Maximum number of passes that infer closure parameter types from calls. Each pass resolves at least one
+/// closure.
 const MAX_PASSES: usize = 16;
 
-/// What earlier passes over a function have found out.
+/// Information carried over from earlier type-checking passes over a function.
 #[derive(Default)]
 pub(super) struct Learnt {
-    /// The `[` of each `Index` whose place is changed.
+    /// The position of the `[` of each overloaded index expression that is mutated, and so needs `IndexMut`.
     pub(super) changed_indices: RefCell<Vec<Spot>>,
-    /// Whether a closure has a parameter of unknown type.
+    /// Whether any closure has a parameter of unknown type.
     has_untyped: bool,
-    /// Whether this pass skips the bodies of such closures, to see how they are called.
+    /// Whether this pass skips the bodies of closures with untyped parameters, to infer the types from their
+    /// calls.
     is_probing: bool,
-    /// The parameters of the closures that this pass skipped, as a tuple, and how they looked then.
+    /// For each closure skipped in this pass: its position, its parameter types as a tuple, and a snapshot of
+    /// those types when it was skipped.
     skipped: Vec<(Spot, Ty, Ty)>,
-    /// The parameters that calls have told.
+    /// Closure parameter types inferred from calls, keyed by the closure's position.
     closures: Vec<(Spot, Ty)>,
 }
 
-/// The guesses of one attempt.
+/// The inference choices made in one attempt to check a function.
 #[derive(Default)]
 pub(super) struct Guesses {
-    /// Whether a right operand, an index or a later branch is checked without an expected type.
+    /// Whether right operands, indices and later branches are checked without an expected type.
     is_unhinted: bool,
-    /// One bit for each `extend` of a collection of unknown items by references: whether it copies them.
+    /// One bit per ambiguous `extend` call, which adds references to a collection of unknown item type. A set
+    /// bit means that the referents are copied.
     copying: u32,
-    /// How many such calls were met.
+    /// Number of ambiguous `extend` calls encountered so far.
     extends: Cell<u32>,
 }
 
 impl Guesses {
-    /// Whether the next such `extend` copies.
+    /// Returns whether the next ambiguous `extend` call copies its items, and advances to the following one.
     pub(super) fn copies(&self) -> bool {
         let nth = self.extends.replace(self.extends.get() + 1);
         self.copying >> nth.min(MAX_EXTENDS - 1) & 1 == 1
@@ -50,12 +56,14 @@ impl Guesses {
 }
 
 impl Checker<'_> {
-    /// The type that a right operand, an index or a later branch has as a rule.
+    /// Returns `usual` as the expected type of a right operand, index or later branch, unless this attempt
+    /// disables such hints.
     pub(super) fn hint<'t>(&self, usual: &'t Ty) -> Option<&'t Ty> {
         (!self.made.guesses.is_unhinted).then_some(usual)
     }
 
-    /// Gives a closure's parameters the types that were learnt. Returns whether this pass skips its body instead.
+    /// Applies the parameter types that earlier passes inferred for a closure. Returns `true` if this pass
+    /// should skip the closure's body instead.
     pub(super) fn postpones(
         &mut self,
         closure: &syn::ExprClosure,
@@ -91,7 +99,7 @@ impl Checker<'_> {
         Ok(self.made.learnt.is_probing)
     }
 
-    /// Keeps what this pass has found out about the closures that it skipped.
+    /// Saves the parameter types inferred for the closures that this pass skipped.
     pub(super) fn learn_closures(&mut self) {
         for (at, params, before) in std::mem::take(&mut self.made.learnt.skipped) {
             let params = self.erased(&params);
@@ -101,13 +109,13 @@ impl Checker<'_> {
         }
     }
 
-    /// A type without the numbers of its variables, which hold for one pass only.
+    /// Erases the IDs of a type's inference variables, which are valid for only one pass.
     fn erased(&self, ty: &Ty) -> Ty {
         self.outlined(ty).map(&mut |part| matches!(part, Ty::Var(_)).then_some(Ty::Var(0)))
     }
 }
 
-/// Checks a function.
+/// Type-checks a function, retrying with other inference guesses if it fails.
 pub(super) fn check(
     declared: &Declared<'_>,
     made: &mut Made,
@@ -130,7 +138,7 @@ pub(super) fn check(
         return pass(made, 0);
     }
     let mut done = guess(made, &pass);
-    // Where annotations are needed, `rustc` does not wait for the calls either.
+    // For "type annotations needed", `rustc` does not consider later calls either.
     if made.learnt.has_untyped && done.as_ref().is_err_and(|fault| fault.what != "type annotations needed") {
         made.learnt.is_probing = true;
         for _ in 0..MAX_PASSES {
@@ -153,7 +161,7 @@ pub(super) fn check(
     })
 }
 
-/// Tries the guesses. If none fits, the error is that of the attempt that came furthest.
+/// Tries each combination of inference guesses. If all fail, returns the error on the latest line.
 fn guess(
     made: &mut Made,
     pass: &impl Fn(&mut Made, u32) -> Result<Function, Diagnostic>,

@@ -1,4 +1,4 @@
-//! Loops, labelled blocks, and what leaves them.
+//! Type checking of loops, labelled blocks, `break` and `continue`.
 
 use super::control::last_line;
 use super::{Around, Checker, Typed, start};
@@ -7,7 +7,7 @@ use crate::ir::Ir;
 use crate::types::Ty;
 
 impl Checker<'_> {
-    /// Reads the body of something that `break` can leave.
+    /// Runs `read` to check the body of a loop or labelled block, with a new `break` target in scope.
     pub(super) fn inside<T>(
         &mut self,
         label: Option<&syn::Label>,

@@ -1,4 +1,4 @@
-//! The macros that are known: `vec!`, `matches!`, those that format and print, and what stops a program.
+//! The supported macros: `vec!`, `matches!`, formatting and printing, assertions and panics.
 
 use syn::Expr;
 
@@ -10,7 +10,7 @@ use crate::machine::{unwritten, words};
 use crate::types::Ty;
 use crate::value::Value;
 
-/// Whether [`Checker::macro_call`] knows a macro of this name.
+/// Returns whether [`Checker::macro_call`] supports a macro with this name.
 pub(crate) fn is_macro(name: &str) -> bool {
     let printing =
         matches!(name, "print" | "println" | "eprint" | "eprintln" | "dbg" | "format" | "write" | "writeln");
@@ -68,7 +68,7 @@ impl Checker<'_> {
                 let (relation, sign) =
                     if name.ends_with("eq") { (Relation::Equal, "==") } else { (Relation::Unequal, "!=") };
                 let sides = self.sides(relation, left, right)?;
-                // Both are worked out once, and looked at again if the text needs them.
+                // Evaluate both sides once into temporaries, which the failure message reuses.
                 let (mut steps, mut ends, mut types) = (Vec::new(), Vec::new(), Vec::new());
                 for ((ir, ty), side) in sides.into_iter().zip([left, right]) {
                     self.shown(&ty, true, start(side))?;
@@ -157,7 +157,7 @@ impl Checker<'_> {
         let parts =
             of.parse_body_with(parse).map_err(|bad| Diagnostic::reading(bad.span(), bad.to_string()))?;
         let mut ir = self.items(parts.iter(), &item)?;
-        // A vector is made anew each time, even of constants.
+        // A vector is built each time, even if its elements are constants.
         if let Ir::Const(Value::List(values)) = ir {
             ir = Ir::List(values.into_iter().map(Ir::Const).collect());
         }

@@ -1,7 +1,7 @@
-//! Marks statements and branches with their regions, for [`crate::Recorder`].
+//! Wraps statements and branches in coverage markers for [`crate::Recorder`].
 //!
-//! Only code that goes straight into its parent is marked. A mark around code that the checker still inspects, for a constant or
-//! a borrow, would change what it makes of it, and so the count of steps.
+//! Only IR that is inserted unchanged into its parent is marked. If the checker still inspects the IR, for a
+//! constant or a borrow, a marker would change the generated code and therefore the step count.
 
 use proc_macro2::Span;
 use syn::{Expr, Stmt};
@@ -12,7 +12,8 @@ use crate::diagnostic::Spot;
 use crate::ir::{Arm, Ir};
 
 impl Checker<'_> {
-    /// Without a recorder it leaves the code as it is, and computes no region.
+    /// Wraps `ir` in a coverage marker for the source range `bounds`. If coverage is disabled, returns `ir`
+    /// without computing the range.
     pub(super) fn mark(&mut self, ir: Ir, bounds: impl FnOnce() -> (Spot, Spot)) -> Ir {
         let Some(regions) = &mut self.made.regions else { return ir };
         let (start, end) = bounds();
@@ -35,13 +36,15 @@ impl Checker<'_> {
         self.mark(ir, || (keyword.span.into(), end(branch)))
     }
 
-    /// `steps` has one for each statement that is neither empty nor a declaration, and perhaps a last one for `()`.
+    /// Adds a coverage marker to each statement of a block. `steps` has one entry per statement, excluding
+    /// empty statements and items, plus an optional final `()`.
     pub(super) fn mark_statements(&mut self, steps: Vec<Ir>, block: &syn::Block) -> Vec<Ir> {
         let mut bounds = block.stmts.iter().filter_map(statement_bounds);
         steps.into_iter().map(|step| self.mark(step, || bounds.next().unwrap_or_default())).collect()
     }
 
-    /// A pattern counts as run if it fits: it belongs to the guard, or else to the body.
+    /// Adds coverage markers to a match arm. The pattern counts as covered when it matches, so it shares the
+    /// guard's region, or else the body's.
     pub(super) fn mark_arm(&mut self, Arm { pat, guard, body }: Arm, of: &syn::Arm) -> Arm {
         let arrow = || Spot::from(of.fat_arrow_token.spans[0]);
         let pattern = || match &of.pat {
@@ -96,7 +99,7 @@ fn path_end(path: &syn::Path) -> Spot {
     })
 }
 
-/// The place just behind an expression.
+/// Returns the source position just after an expression.
 fn end(of: &Expr) -> Spot {
     let jump_end = |keyword: Span, label: Option<&syn::Lifetime>, value: Option<&Expr>| {
         value.map_or_else(|| after(label.map_or(keyword, |label| label.ident.span())), end)

@@ -1,4 +1,4 @@
-//! Methods: found by following references, as `rustc` does it.
+//! Method resolution with automatic dereferencing, as in `rustc`.
 
 use syn::Expr;
 
@@ -11,7 +11,8 @@ use crate::ir::{At, Ir, Lent};
 use crate::library::{self, Signature};
 use crate::types::{Int, Ty};
 
-/// What a method is called in other languages, and here; `rustc` knows some of them as well.
+/// Method names from other languages and their Rust equivalents, for "did you mean" hints. `rustc` suggests
+/// some of these too.
 const OTHERS: [(&str, &str); 12] = [
     ("length", "len"),
     ("size", "len"),
@@ -27,8 +28,10 @@ const OTHERS: [(&str, &str); 12] = [
     ("delete", "remove"),
 ];
 
-/// Methods of the standard library that are not known here: who has them (numbers, lists, iterators, maps, options, texts,
-/// characters, floats, heaps), and what does the same.
+/// Unsupported standard library methods, as (receiver kind, method names, suggested alternative).
+///
+/// The kinds are `n` (integer), `l` (list), `i` (iterator), `m` (map or set), `o` (`Option` or `Result`), `t`
+/// (string), `c` (`char`), `f` (float) and `h` (heap).
 const ABSENT: &[(&str, &[&str], &str)] = &[
     (
         "l",
@@ -90,7 +93,8 @@ const ABSENT: &[(&str, &[&str], &str)] = &[
     ("f", &["trunc"], "write `as i64`"),
 ];
 
-/// What does the same as a method that is not known here. `kind` is a letter of [`ABSENT`], or empty for any.
+/// Returns the suggested alternative to an unsupported method. `kind` is a receiver kind from [`ABSENT`], or
+/// empty for any receiver.
 pub(crate) fn absent_method(kind: &str, name: &str) -> Option<&'static str> {
     ABSENT.iter().find(|(of, names, _)| of.contains(kind) && names.contains(&name)).map(|(.., help)| *help)
 }
@@ -127,7 +131,7 @@ impl Checker<'_> {
         };
         let args: Vec<&Expr> = call.args.iter().collect();
         let mut placed = self.place(&call.receiver)?;
-        // Where the range stands that the method goes on with.
+        // The place and type of a range receiver, if the method advances it.
         let mut range: Option<(At, &'static str)> = None;
         let whole = self.known_receiver(&placed.ty, &call.receiver, &name)?;
         let skipped = self.skipped(&whole, &name, &args);
@@ -150,7 +154,7 @@ impl Checker<'_> {
             if name == "clone" && args.is_empty() && self.infer.full(&ty) == Ty::Str.to(false) {
                 return self.take(placed, &call.receiver);
             }
-            // `clock.max(seen)` is not what a beginner takes it for.
+            // `clock.max(seen)` is not the element-wise maximum that a beginner expects.
             let is_whole = matches!(name.as_str(), "max" | "min") && !args.is_empty() && self.is_list(&ty);
             let explain = |fault: Diagnostic| if is_whole { fault.help(LISTS) } else { fault };
             if let Some((signature, receiver, on)) =
@@ -188,7 +192,7 @@ impl Checker<'_> {
                     {
                         Diagnostic::unsupported(at, "cloning only the reference", &fault.what)
                     }
-                    // The library has these for more types of argument.
+                    // The real standard library accepts more argument types for these methods.
                     _ if is_of_argument(&fault)
                         && fault.what.starts_with("mismatched")
                         && (matches!(name.as_str(), "eq" | "ne" | "join")
@@ -222,7 +226,7 @@ impl Checker<'_> {
                         _ => None,
                     });
                     let value = match lent {
-                        // It is looked at, or goes on from here the next time.
+                        // The method only borrows the range, which must stay usable and keep its progress.
                         Some(is_mutable) if placed.owner != Owner::Nobody => {
                             if is_mutable {
                                 self.may_change(&placed, &call.receiver, "borrow")?;
@@ -238,7 +242,7 @@ impl Checker<'_> {
                     placed = iter;
                     continue;
                 }
-                // A lent iterator is an iterator itself, and whoever lent it goes on from there.
+                // A `&mut` iterator is itself an iterator, and advances the original.
                 Ty::Ref(true, to)
                     if let Ty::Named(of, items) = self.look(to)
                         && &*of == "Iter"
@@ -258,7 +262,7 @@ impl Checker<'_> {
         }
     }
 
-    /// Whether an expression is a range, as far as can be seen without checking it.
+    /// Returns whether an expression is evidently a range, without type-checking it.
     fn is_range(&mut self, of: &Expr) -> bool {
         let is_range = |ty: Ty| matches!(ty, Ty::Named(name, _) if name.starts_with("Range"));
         match super::bare(of) {
@@ -271,7 +275,8 @@ impl Checker<'_> {
         }
     }
 
-    /// What a method gives that was called on a range; the range has afterwards what the iterator has left.
+    /// Wraps an iterator method call on a range, so that the range is updated to the iterator's remaining
+    /// items afterwards.
     fn go_on(&mut self, called: Typed, (range, of): (At, &'static str), iter: u16, at: Spot) -> Typed {
         let slot = self.temp(&called.ty);
         let lent = |at_: At, how| Ir::Borrow(at_, how, at);
@@ -285,7 +290,8 @@ impl Checker<'_> {
         Typed { ir: Ir::Block(steps, Vec::new()), ty: called.ty }
     }
 
-    /// The function that `name` means for a value of this type, with what it is called on: the value itself, or lent.
+    /// Looks up the method `name` for the type `ty`. Returns its signature, the receiver argument (borrowed
+    /// if necessary) and the `Self` type.
     fn receiver(
         &mut self,
         placed: &Placed,
@@ -299,7 +305,8 @@ impl Checker<'_> {
         let method = |ty: &Ty| {
             self.method_or(ty, name, world.method(ty, name).and_then(|found| skipped.choose(found)))
         };
-        // By value first: also what takes a reference, where the value is one.
+        // Try the receiver as it is first. If it is a reference, that includes methods which take `&self` or
+        // `&mut self`.
         if let Ty::Ref(is_mutable, to) = ty {
             let to = self.look(to);
             if let Some(found) = method(&to)?.filter(|it| it.has_self && !is_open(&to))
@@ -337,12 +344,12 @@ impl Checker<'_> {
         if found.params[0].is("Box") && !ty.is("Box") {
             return Err(Diagnostic::unsupported(start(of), "`self: Box<Self>`", "write `self`"));
         }
-        // A list cannot be handed over through a reference; what is behind may have the same method.
+        // The method takes `self` by value, which fails for a list behind a reference.
         let value = self.take(placed.clone(), of)?;
         Ok(Some((found, value, ty.clone())))
     }
 
-    /// The type of what a method is called on, which must be known by now.
+    /// Resolves the type of a method's receiver, or returns an error if it is not yet known.
     fn known_receiver(&mut self, ty: &Ty, of: &Expr, name: &str) -> Result<Ty, Diagnostic> {
         let known = self.look(ty);
         if !matches!(known, Ty::Var(_)) {
@@ -351,7 +358,7 @@ impl Checker<'_> {
         self.settle()?;
         let known = self.look(ty);
         if self.infer.is_open_number(&known) {
-            // Traits have it for every kind of number.
+            // A trait provides the method for every integer type.
             if self.method_or(&known, name, self.declared.world.method(&known, name))?.is_some() {
                 return Ok(known);
             }
@@ -368,7 +375,8 @@ impl Checker<'_> {
         self.known(&known, start(of))
     }
 
-    /// Whether a member that a type lacks here is missing in Rust too. The library's types and traits have more than is known.
+    /// Returns whether a member that was not found is certainly missing in real Rust too. Standard library
+    /// types and traits have more members than the interpreter supports.
     pub(super) fn is_all_known(&self, ty: &Ty, name: &str) -> bool {
         self.declared.world.is_own(ty)
             && !matches!(
@@ -427,7 +435,7 @@ impl Checker<'_> {
             return Diagnostic::reading(at, format!("`{name}` isn't known here")).help(help);
         }
         let known = self.known_names(ty);
-        // What other languages call it.
+        // Check whether the name comes from another language.
         let other = OTHERS.iter().find(|(it, here)| *it == name && known.contains(here));
         let near = match other {
             Some((_, here)) => format!("did you mean `{here}`?"),

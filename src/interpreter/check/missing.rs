@@ -1,4 +1,4 @@
-//! What is said about a name that is not found.
+//! Diagnostics for unresolved names.
 
 use super::{Checker, nearest};
 use crate::diagnostic::{Diagnostic, Spot};
@@ -6,7 +6,7 @@ use crate::items::unknown;
 use crate::types::Ty;
 use crate::{builtin, library};
 
-/// What other languages have, and what is written here.
+/// Identifiers from other languages, each with a hint about its Rust equivalent.
 const ELSEWHERE: [(&str, &str); 6] = [
     ("Math", "numbers have methods: write `a.max(b)`"),
     ("True", "write `true`"),
@@ -17,7 +17,7 @@ const ELSEWHERE: [(&str, &str); 6] = [
 ];
 
 impl Checker<'_> {
-    /// All that a type has, for those who mistyped a name.
+    /// Returns the names of a type's functions and variants, for "did you mean" hints.
     pub(super) fn known_names<'s>(&'s self, ty: &'s Ty) -> Vec<&'s str> {
         let world = &self.declared.world;
         let mut names: Vec<&str> = Vec::new();
@@ -38,7 +38,7 @@ impl Checker<'_> {
         names
     }
 
-    /// "cannot find function", with the path or the method that was meant.
+    /// Builds a "cannot find function" error, suggesting the path or method that was probably meant.
     pub(super) fn no_function(&mut self, name: &str, args: &[&syn::Expr], at: Spot) -> Diagnostic {
         let what = format!("cannot find function `{name}` in this scope");
         if let Some(Ty::Named(of, _)) = &self.scope.on
@@ -69,7 +69,7 @@ impl Checker<'_> {
         self.of_unknown_glob(name, at).unwrap_or_else(|| Diagnostic { what, ..self.no_value(name, at) })
     }
 
-    /// "cannot find value", with the field or the variable that was meant.
+    /// Builds a "cannot find value" error, suggesting the field or variable that was probably meant.
     pub(super) fn no_value(&self, name: &str, at: Spot) -> Diagnostic {
         let missing = || Diagnostic::reading(at, format!("cannot find value `{name}` in this scope"));
         let fault = self.of_unknown_glob(name, at).unwrap_or_else(missing);

@@ -1,4 +1,4 @@
-//! Operators with two sides: arithmetic, changes in place, and comparisons.
+//! Type checking of binary operators: arithmetic, compound assignment and comparison.
 
 use syn::{BinOp, Expr};
 
@@ -50,7 +50,7 @@ impl Checker<'_> {
         want: Option<&Ty>,
         at: Spot,
     ) -> Result<Typed, Diagnostic> {
-        // What is wanted of the whole says nothing of its parts, as far as `rustc` is concerned.
+        // As in `rustc`, the expected type of the result is not propagated to the operands.
         let mut a = self.operand(left, want.filter(|want| self.is_f32_literal(left, want)))?;
         if self.combines(math, &a.ty) {
             return self.combine(math, a, right, at);
@@ -70,7 +70,7 @@ impl Checker<'_> {
         Ok(Typed { ir: Ir::Math(math, id, Box::new(a.ir), Box::new(b.ir), at), ty })
     }
 
-    /// Whether an expression consists of float literals, and takes the type `f32` from its context.
+    /// Returns whether an expression consists of unsuffixed float literals and its context makes it an `f32`.
     fn is_f32_literal(&self, of: &Expr, context: &Ty) -> bool {
         self.look(context).is(FLOAT32)
             && match bare(of) {
@@ -85,7 +85,7 @@ impl Checker<'_> {
             }
     }
 
-    /// `place += value` and its like.
+    /// Checks a compound assignment such as `place += value`.
     pub(super) fn change(
         &mut self,
         math: Math,
@@ -130,7 +130,8 @@ impl Checker<'_> {
         Ok(Typed { ir: Ir::SetMath(math, id, placed.at, Box::new(b.ir), at), ty: Ty::unit() })
     }
 
-    /// What a sign gives if a side is an `f64` or a `Duration`, and the other one fits it.
+    /// Returns the result type of an operator if one operand is a float or `Duration` and the other is
+    /// compatible.
     fn measured(&mut self, math: Math, a: &Ty, b: &Ty) -> Result<Option<Ty>, Diagnostic> {
         let is_open = |ty: &Ty| matches!(self.look(ty), Ty::Var(_)) && !self.infer.is_number(ty);
         if is_open(a) || is_open(b) {
@@ -151,7 +152,7 @@ impl Checker<'_> {
         Ok(fits.then(|| measure.clone()))
     }
 
-    /// Makes sure that a sign fits both sides, as whole numbers or truth values.
+    /// Checks that both operands are valid for an integer operator, or are `bool`s for a bitwise one.
     pub(super) fn numbers(
         &mut self,
         math: Math,
@@ -173,7 +174,7 @@ impl Checker<'_> {
                     return Err(fault.help("say what the sum is: `sum::<u64>()`"));
                 }
                 let other = if std::ptr::eq(side, left) { b } else { a };
-                // What is not known yet is taken for a number if the other side is one.
+                // Assume that an unknown type is an integer if the other operand is.
                 if self.infer.is_number(other) {
                     let number = self.infer.number();
                     self.infer.unify(ty, &number);
@@ -224,7 +225,7 @@ impl Checker<'_> {
         Ok(Typed { ir: Ir::Compare(relation, self.type_id(&ty), Box::new(a), Box::new(b)), ty: Ty::Bool })
     }
 
-    /// Two values that can be compared.
+    /// Checks that two operands can be compared, and returns the IR and type of each.
     pub(super) fn sides(
         &mut self,
         relation: Relation,
@@ -286,7 +287,8 @@ impl Checker<'_> {
         Ok([(a, a_ty), (b, b_ty)])
     }
 
-    /// Comparing borrows both sides; small values are copied, which is the same and faster.
+    /// Lowers one operand of a comparison. Places are borrowed, except that small values are copied, which is
+    /// equivalent and faster.
     pub(super) fn compared(&mut self, of: &Expr, want: Option<&Ty>) -> Result<(Ir, Ty), Diagnostic> {
         let is_place = match bare(of) {
             Expr::Field(_) | Expr::Index(_) | Expr::Unary(syn::ExprUnary { op: syn::UnOp::Deref(_), .. }) => {
@@ -311,7 +313,8 @@ impl Checker<'_> {
         Ok((ir, placed.ty))
     }
 
-    /// Whether `==` or `<` is known between the types.
+    /// Returns whether two types are compatible for `==` (if `is_equality`) or for `<`, unifying them if
+    /// needed.
     pub(super) fn comparable(&mut self, a: &Ty, b: &Ty, is_equality: bool) -> bool {
         let (one, other) = (self.look(a), self.look(b));
         if let (Ty::Ref(lent, a), Ty::Ref(changed, b)) = (&one, &other) {
@@ -328,7 +331,8 @@ impl Checker<'_> {
                 _ => None,
             };
             let inner = |ty: &Ty| if let Ty::Ref(_, to) = ty { self.look(to) } else { ty.clone() };
-            // A vector equals a slice or an array with the same items, and a reference to one.
+            // A vector can be compared with a slice or array of the same element type, or with a reference to
+            // one.
             let (a, b) = match (list(&one), list(&other)) {
                 (Some(a), None) => (Some(a), list(&inner(&other))),
                 (None, Some(b)) => (list(&inner(&one)), Some(b)),
@@ -342,7 +346,7 @@ impl Checker<'_> {
     }
 }
 
-/// Whether it changes its left side, as `+=` does.
+/// Returns whether an operator is a compound assignment such as `+=`.
 pub(super) fn is_change(op: &BinOp) -> bool {
     let is_other = matches!(
         op,

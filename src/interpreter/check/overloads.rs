@@ -1,4 +1,4 @@
-//! Operators that call a trait's method: `a + b`, `a += b`, `-a`, `!a` and `a[i]`.
+//! Overloaded operators, which call a trait method: `a + b`, `a += b`, `-a`, `!a` and `a[i]`.
 
 use syn::Expr;
 
@@ -10,13 +10,13 @@ use crate::impls::OPERATORS;
 use crate::ir::{At, Ir, Lent, Math};
 use crate::types::Ty;
 
-/// The trait of a binary operator.
+/// Returns the name of a binary operator's trait, such as `Add`.
 pub(super) fn trait_of(math: Math) -> &'static str {
     OPERATORS.iter().find(|(known, _)| *known == math).map_or("", |(_, name)| name)
 }
 
 impl Checker<'_> {
-    /// Whether an `impl` or a bound gives a type this operator trait.
+    /// Returns whether `ty` implements the operator trait `of` through an `impl` or a bound.
     pub(super) fn overloads(&self, of: &str, ty: &Ty) -> bool {
         (!matches!(self.look(ty), Ty::Var(_)) || self.infer.is_open_number(ty))
             && !self.candidates(&format!("std::{of}"), std::slice::from_ref(ty)).is_empty()
@@ -27,7 +27,8 @@ impl Checker<'_> {
         matches!(ty, Ty::Int(_) | Ty::Bool | Ty::Var(_)) || ty.is_float() || ty.is(DURATION)
     }
 
-    /// The right operand of the operator trait `of`, and whether the operator calls the trait's method.
+    /// Checks the right operand for the operator trait `of`. Also returns whether the operator is overloaded
+    /// rather than built in.
     pub(super) fn right_operand(
         &mut self,
         of: &str,
@@ -46,7 +47,7 @@ impl Checker<'_> {
         Ok((value, is_call))
     }
 
-    /// Calls the method of the operator trait `of` of the type `on`.
+    /// Lowers an overloaded operator to a call of the trait `of` on the type `on`.
     pub(super) fn call_operator(
         &mut self,
         of: &str,
@@ -69,7 +70,8 @@ impl Checker<'_> {
         Ok(Typed { ir: self.invoke(&signature, args, &instance, &instance.gives, at)?, ty: instance.gives })
     }
 
-    /// `a[i]` by `Index`, or by `IndexMut` if an earlier pass has seen that the place is changed.
+    /// Lowers an overloaded `a[i]` using `Index`, or `IndexMut` if an earlier pass found that the element is
+    /// mutated.
     pub(super) fn own_index(&mut self, index: &syn::ExprIndex, base: Placed) -> Result<Placed, Diagnostic> {
         let at = Spot::from(index.bracket_token.span.open());
         let is_mutable = self.made.learnt.changed_indices.borrow().contains(&at);
@@ -92,7 +94,8 @@ impl Checker<'_> {
         Ok(self.follow(item).expect("it is a reference"))
     }
 
-    /// Whether a place that is changed lies behind `Index`. If so, the next pass uses `IndexMut` there.
+    /// Returns whether a mutated place is reached through `Index`. If so, records that the next pass must use
+    /// `IndexMut` there.
     pub(super) fn needs_index_mut(&self, place: &At) -> bool {
         match place {
             At::Part(of, _) | At::Index(of, ..) | At::Stretch(of, ..) | At::Deref(of) => {
