@@ -1,6 +1,6 @@
-//! The sandbox's long searches, and its programs against the compiler.
+//! Tests the sandbox's long bug searches, and compares its interpreter with `rustc`.
 //!
-//! The searches that take many seconds run only with `LIGHTCONE_ALL=1`.
+//! Searches that take many seconds run only with `LIGHTCONE_ALL=1`.
 
 mod compiled;
 #[path = "../system/sandbox/programs.rs"]
@@ -17,7 +17,7 @@ use lightcone::scenes::{Claim, RunSpec, sandbox};
 
 use crate::memo::Memo;
 
-/// The programs with a publicly known bug.
+/// Returns the names of the test programs that contain a well-known bug.
 fn bugs() -> impl Iterator<Item = &'static str> {
     let quick =
         ["backup-bug", "broadcast-bug", "chord-bug", "mutex-bug", "snapshot-bug", "causal-bug", "commit-bug"];
@@ -25,14 +25,14 @@ fn bugs() -> impl Iterator<Item = &'static str> {
     quick.into_iter().chain(slow.into_iter().filter(|_| crate::size::is_all()))
 }
 
-/// How a search ends, and the turns that it took.
+/// Runs a random-fault search to completion. Returns its result and the number of turns simulated.
 fn searched(run: &RunSpec, turns: u64, threads: usize) -> (Searched, usize) {
     assert_eq!(sandbox::check(run.program().expect("a program")), Ok(()));
     let mut search = RandomFaults::new(run, turns, Some(threads));
     (search.advance(usize::MAX).expect("it ends"), search.states())
 }
 
-/// The same with only the counterexample.
+/// Runs a random-fault search. Returns the failing run, if one is found, and the number of turns simulated.
 fn search(run: &RunSpec, turns: u64, threads: usize) -> (Option<RunSpec>, usize) {
     match searched(run, turns, threads) {
         (Searched::Counterexample { run, .. }, states) => (Some(*run), states),
@@ -47,7 +47,8 @@ struct Found {
     states: usize,
 }
 
-/// The counterexample to a known bug, searched on one thread.
+/// Returns the counterexample that a single-threaded search finds for the buggy program `name`. The result is
+/// cached.
 fn found(name: &str) -> Found {
     static FOUND: Memo<Found> = Memo::new();
     FOUND.get(name.to_owned(), || match searched(&texts::spec(&programs::known(name)), TURNS, 1) {

@@ -1,4 +1,4 @@
-//! The scene `shop`, played as the playground plays it.
+//! Tests the `shop` scene by driving it as the playground does.
 
 mod dares;
 mod effects;
@@ -16,7 +16,8 @@ fn seeds() -> std::ops::Range<u64> {
     0..if crate::size::is_all() { 100 } else { 12 }
 }
 
-/// The flips that let in the named faults and defences; `-name` flips one back.
+/// Parses space-separated fault and defence IDs into switch changes. `name` turns a switch on, and `-name`
+/// turns it off.
 fn flips(names: &str) -> impl Iterator<Item = Flip> {
     names.split_whitespace().map(|word| {
         let (id, is_on) = word.strip_prefix('-').map_or((word, true), |id| (id, false));
@@ -38,14 +39,15 @@ struct Game {
 }
 
 impl Game {
-    /// A round whose settings have the named faults and defences.
+    /// Starts a game with the named faults and defences already enabled.
     fn new(seed: u64, names: &str) -> Self {
         let mut switches = Switches::default();
         flips(names).for_each(|flip| switches.apply(flip));
         Self { engine: shop::round(seed, switches).start(), ledger: Ledger::new(switches) }
     }
 
-    /// A healthy round in which they are flipped, at an instant that differs by seed.
+    /// Starts a fault-free game, then enables the named faults and defences at a time that depends on the
+    /// seed.
     fn flipped(seed: u64, names: &str) -> Self {
         let mut game = Self::new(seed, "");
         game.play(Duration::millis(2_000 + seed * 731 % 9_000)).flip(names);
@@ -77,7 +79,7 @@ impl Game {
         self.play_to(self.engine.now() + time)
     }
 
-    /// Plays until the next so many orders are settled, and returns them.
+    /// Runs until the next `count` purchase orders have a final outcome, and returns them.
     fn next_orders(&mut self, count: usize) -> Vec<Order> {
         let first = self.ledger.orders().len();
         loop {

@@ -1,4 +1,4 @@
-//! Shrinking: what is left of a failing run fails, without any part of it does not, and is what was planted.
+//! Tests that a shrunk run still fails, passes if any part is removed, and consists of the planted fault.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +8,7 @@ use lightcone::explore::{Row, Shrunk, shrink, smallest};
 use lightcone::scenes::{Claim, Evidence, RunSpec, Scope, Verdict};
 use lightcone::sim::{Act, Action, Ended, Engine, MessageRef, Settings, Tape};
 
-/// A run to its end as a link replays it: with nothing left out.
+/// Runs `spec` to completion without skipping invalid actions, as when a link is replayed.
 fn finish(spec: &RunSpec) -> Engine {
     let mut engine = spec.start();
     let ended = loop {
@@ -30,7 +30,7 @@ fn with_tape(spec: &RunSpec, actions: Vec<Action>) -> RunSpec {
     spec
 }
 
-/// All runs with one part less: an action, a packet or a deed.
+/// Returns every variant of `spec` with one user action, affected packet or fault action removed.
 fn with_one_part_less(spec: &RunSpec) -> Vec<RunSpec> {
     let actions = spec.tape.actions();
     let mut runs = Vec::new();
@@ -65,7 +65,8 @@ fn row(line: &str) -> Row {
     Row::read(line).expect("a row").remove(0)
 }
 
-/// The packets that faults may touch in a run, and how many deeds they may do.
+/// Returns the packets that faults are still allowed to affect in `spec`, and the number of fault actions
+/// still allowed.
 fn left(spec: &RunSpec) -> (Vec<MessageRef>, usize) {
     let mut all = (Vec::new(), 0);
     for action in spec.tape.actions() {
@@ -116,7 +117,7 @@ fn what_is_left_of_each_cell_fails_and_without_any_part_does_not() {
 
 #[test]
 fn a_planted_loss_is_what_is_left() {
-    // The answer to the second command gets lost among much that happens besides.
+    // Drop the reply to the second command, among several harmless actions.
     let row = row("retry | Retry | thruster burns-once | thruster.lost=1");
     let planted = MessageRef { from: NodeId(1), to: NodeId(0), nth: 1, copy: 0 };
     let mut spec = row.spec(&["latency", "transport-cost"]).expect("settings that fit");
@@ -160,7 +161,7 @@ fn a_loss_by_chance_is_a_single_touch_of_an_answer() {
             shrunk.spec.tape,
             shrunk.spec.settings()
         );
-        // An answer is lost, or a command comes twice.
+        // Either a reply is lost or a command is duplicated.
         found.insert(touches[0].from);
         assert!(shrunk.violation.is_some() && shrunk.position.turn > 0);
         assert_is_minimal(&shrunk, row.claim, "loss by chance");
@@ -170,7 +171,7 @@ fn a_loss_by_chance_is_a_single_touch_of_an_answer() {
 
 #[test]
 fn a_planted_crash_among_many_is_what_is_left() {
-    // Crashes of both generals all night; one of them is enough.
+    // Both generals crash repeatedly, but one crash is enough to violate the claim.
     let row = row("generals | Both | two-generals both-attack | crashes.every=3000000000");
     let spec = row.spec(&["crashes", "clocks"]).expect("settings that fit");
     let shrunk = smallest(&spec, row.claim, None, (0..20).map(Seed)).expect("one crashes before dawn");
@@ -179,7 +180,7 @@ fn a_planted_crash_among_many_is_what_is_left() {
     assert!(settings.assume["clocks"] && !settings.assume["crashes"]);
 }
 
-/// A claim that no single effect breaks: of the many packets that are lost, ten are.
+/// A test claim that takes ten packet losses to violate, so it cannot be shrunk to a single fault.
 static FEW_ARE_LOST: Claim = Claim {
     id: "few-are-lost",
     says: "Fewer than ten packets are lost.",
@@ -201,7 +202,7 @@ fn a_failure_of_two_thousand_events_is_shrunk_in_few_runs() {
         let shrunk = shrink(&spec, &FEW_ARE_LOST, None).expect("it fails");
         assert_eq!((shrunk.left, left(&shrunk.spec).0.len()), (10, 10));
         assert_is_minimal(&shrunk, &FEW_ARE_LOST, "long");
-        // Bisection finds each of the ten in log2(of) runs.
+        // Bisection finds each of the ten losses in log2(`shrunk.of`) runs.
         let max_tries = shrunk.left * shrunk.of.next_power_of_two().ilog2() as usize;
         assert!(shrunk.tries as usize <= max_tries, "{} runs for {} effects", shrunk.tries, shrunk.of);
         (finish(&spec).trace().len(), shrunk.of, max_tries)

@@ -1,6 +1,7 @@
-//! Which of their two sizes the tests have. No other Rust file reads the variable, so that all agree on what it means.
+//! Selects between quick and full tests. No other Rust file reads `LIGHTCONE_ALL`, so that it is interpreted
+//! consistently.
 
-/// Whether `LIGHTCONE_ALL=1` asks for the full size: every seed, the long searches and the mutants.
+/// Returns whether `LIGHTCONE_ALL=1` is set, which enables all seeds, the long searches and mutation testing.
 pub fn is_all() -> bool {
     std::env::var("LIGHTCONE_ALL").is_ok_and(|all| all == "1")
 }

@@ -1,7 +1,8 @@
-//! Each assumption broken alone: a program that it breaks, and a remedy that is safe in each of a thousand seeds and
-//! live at the rate that stands beside it.
+//! Enables one fault at a time, and checks that it breaks a naive program. The mitigated program must be safe
+//! for each of 1,000 seeds, and live at the stated rate.
 //!
-//! `bandwidth` is in `lines.rs`; `reliable`, `secure`, `pauses` and `crashes` are beside this file too.
+//! `bandwidth` is tested in `lines.rs`, and `reliable`, `secure`, `pauses` and `crashes` in other files of
+//! this folder.
 
 use std::sync::Arc;
 
@@ -19,7 +20,8 @@ const SEEDS: u64 = 1_000;
 const MILLISECOND: i64 = 1_000_000;
 const SECOND: i64 = 1_000 * MILLISECOND;
 
-/// In how many of a thousand runs each claim of a scene holds, with one assumption broken and no other.
+/// Runs a scene 1,000 times with only the fault `broken` enabled. Returns the number of runs that satisfy
+/// each of `claims`, in the scene's order.
 fn kept(scene: &str, broken: &str, dials: &[(&str, i64)], claims: &[&str]) -> Vec<u64> {
     let settings = Settings {
         assume: faults::ALL.iter().map(|fault| (fault.id.to_owned(), fault.id != broken)).collect(),
@@ -41,11 +43,12 @@ fn kept(scene: &str, broken: &str, dials: &[(&str, i64)], claims: &[&str]) -> Ve
     kept
 }
 
-/// Commands are sent again because their answers are late, and burn twice; keys keep that from happening.
+/// Asserts that replies delayed by `fault` cause retries and duplicate execution, and that idempotency keys
+/// prevent the duplicates.
 fn late_answers_double_commands_unless_they_have_keys(fault: &str, dials: &[(&str, i64)]) {
     let with = |remedy| {
         let own = [("thruster.lost", 1), ("thruster.remedy", remedy)];
-        // No command burns twice; every command is done.
+        // Safety: no command runs twice. Liveness: every command completes.
         kept("thruster", fault, &[dials, &own].concat(), &["burns-once", "all-done"])
     };
     let [once, _] = with(0)[..] else { panic!("two claims") };
@@ -61,14 +64,14 @@ fn latency_breaks_retries_and_keys_keep_them() {
 
 #[test]
 fn transport_cost_breaks_retries_and_keys_keep_them() {
-    // Slow processors: a second for a message, at both ends.
+    // Slow processors take a second per message at each end.
     let dials = [("transport-cost.message", 10 * MILLISECOND)];
     late_answers_double_commands_unless_they_have_keys("transport-cost", &dials);
 }
 
 #[test]
 fn different_links_break_retries_and_keys_keep_them() {
-    // The line to the satellite is a narrow one, over two relays far up.
+    // The satellite link is narrow and passes through two distant relays.
     let dials = [("homogeneous.narrow-delay", 1_200 * MILLISECOND)];
     late_answers_double_commands_unless_they_have_keys("homogeneous", &dials);
 }
@@ -84,7 +87,7 @@ fn administrators_break_bare_numbers_and_three_customs_keep_them() {
             ("administrator.maintenance", 0),
         ]
     };
-    // Whatever is noted is what was meant; every report is noted.
+    // Safety: every recorded value is the intended one. Liveness: every report is recorded.
     let [meant, _] = kept("versions", "administrator", &dials(0), &["noted-as-meant", "all-noted"])[..]
     else {
         panic!("two claims")
@@ -112,7 +115,7 @@ fn wrong_clocks_break_last_write_wins_and_versions_keep_it() {
     let with = |versions| {
         let offset = ("clocks.offset", 50 * MILLISECOND);
         let dials = [("last-write-wins.skew", 0), ("last-write-wins.versions", versions), offset];
-        // No later write is lost; the replicas are the same in the end.
+        // The claims are that no causally later write is lost, and that the replicas converge.
         kept("last-write-wins", "clocks", &dials, &["causes-kept", "replicas-agree"])
     };
     let [later, _] = with(0)[..] else { panic!("two claims") };
@@ -120,7 +123,8 @@ fn wrong_clocks_break_last_write_wins_and_versions_keep_it() {
     assert_eq!(with(2), [SEEDS, SEEDS], "version vectors lose none and agree");
 }
 
-/// A seeker, its directory and three instances that all serve, where nodes move and records grow old.
+/// Returns a setup with a client, a directory and three service instances, in which nodes move and addresses
+/// go stale.
 fn moving(source: &Source) -> Setup {
     const DIRECTORY: NodeId = NodeId(1);
     let rhythm = Rhythm { every: Duration::millis(500), patience: Duration::millis(300) };
@@ -164,7 +168,7 @@ fn moves_break_a_fixed_address_and_rediscovery_keeps_calls() {
             let trace = engine.trace();
             let ends = trace.events().filter(|&event| trace.kind(event) == EventKind::Decide);
             let numbers: Vec<u32> = ends.clone().filter_map(|event| trace.label_number(event)).collect();
-            // Safe: each call ends once, in order, and none is left open but the last.
+            // Safety: calls end exactly once and in order, and only the last may remain open.
             assert!(numbers.iter().copied().eq(1..=numbers.len() as u32), "seed {seed}: {numbers:?}");
             assert!(numbers.len() >= 118, "seed {seed}: {} calls ended", numbers.len());
             let good = ends.clone().filter(|&event| trace.label_word(event) == ANSWERED).count();
@@ -177,14 +181,14 @@ fn moves_break_a_fixed_address_and_rediscovery_keeps_calls() {
     let ((fixed, _), bad) = of(&Source::List(vec![NodeId(2)]));
     let ((found, error), few) = of(&Source::Rediscovery(Duration::secs(5)));
     assert!(bad > SEEDS / 5, "a fixed address failed a tenth of its calls or more in {bad} runs");
-    // What a seeker can't help is that it moves itself: half of them are away for one second of 21. Besides, it loses the
-    // call that tells it that somebody has moved.
+    // Some failures are unavoidable: in half of the runs the client itself moves, and is offline for 1 s
+    // in 21. It also loses the call that reveals another node's move.
     assert!(found - error > 0.95, "{found} ± {error} answered with rediscovery");
     assert!(fixed < 0.9, "{fixed} answered at a fixed address");
     assert!(few * 2 < bad, "{few} bad runs with rediscovery, {bad} at a fixed address");
 }
 
-/// The mean of what independent runs gave, and five of its standard errors.
+/// Returns the mean of independent samples, and a tolerance of five standard errors.
 fn mean_within(values: &[f64]) -> (f64, f64) {
     let n = values.len() as f64;
     let mean = values.iter().sum::<f64>() / n;
@@ -221,7 +225,7 @@ fn a_liar_breaks_who_believes_the_first_and_a_majority_of_three_keeps_the_truth(
             finish(&mut engine);
             let trace = engine.trace();
             let believed = trace.events().filter(|&event| trace.label_word(event) == BELIEVES);
-            // The reading that decided says by its label which round it was of.
+            // The label of the deciding reading gives its round number.
             let is_true = believed.map(|event| {
                 let reading = trace.previous(event).expect("a reading came right before");
                 assert_eq!(trace.label_word(reading), READING);
@@ -234,7 +238,7 @@ fn a_liar_breaks_who_believes_the_first_and_a_majority_of_three_keeps_the_truth(
         (wrong, decided)
     };
     let (wrong, _) = of(1);
-    // The first of three sensors that speak at one instant lies in a quarter of the runs.
+    // The three sensors send simultaneously, and the first is the liar in a quarter of the runs.
     assert!((150..400).contains(&wrong), "{wrong} runs in which the first was believed and lied");
     assert_eq!(of(2), (0, SEEDS as usize * 20), "two of three are right, each round, in every run");
 }

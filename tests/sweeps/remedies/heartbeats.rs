@@ -1,4 +1,5 @@
-//! Heartbeats, pings and synthetic transactions in front of a stuck worker, over many seeds and other faults.
+//! Tests whether heartbeats, pings and synthetic transactions detect a stuck worker, over many seeds and with
+//! latency jitter.
 
 use lightcone::analysis::detection::{Watchman, alarms};
 use lightcone::base::{NodeId, Seed};
@@ -11,7 +12,7 @@ use crate::players::finish;
 const WATCHMAN: Watchman = Watchman { node: NodeId(0), suspects: SUSPECT, trusts: TRUST };
 const SEEDS: u64 = 1_000;
 
-/// In how many runs the monitor suspects the server whose worker is stuck.
+/// Counts the runs in which the monitor suspects the server whose worker is stuck.
 fn suspected(probe: i64, dials: &[(&str, i64)]) -> u64 {
     let own = [("heartbeats.probe", probe)];
     let dials = own.iter().chain(dials).map(|(dial, value)| ((*dial).to_owned(), *value)).collect();

@@ -1,4 +1,4 @@
-//! A shared line: what a circuit promises, what packets cost, and what a stream keeps and does not.
+//! Tests circuit switching, packet switching and reliable streams on a shared link.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -18,7 +18,8 @@ const M: NodeId = NodeId(2);
 const Z: NodeId = NodeId(3);
 const SLOT: Duration = Duration::millis(20);
 
-/// A measures, B is the traffic of others, M shares its line between them, Z is the far end.
+/// Parameters of a shared link. Node A sends the measured traffic and B the background traffic, and M
+/// multiplexes both to the receiver Z.
 struct Shared {
     sharing: Sharing,
     room: usize,
@@ -57,7 +58,7 @@ impl Shared {
     }
 }
 
-/// How long each frame of A took, in the order of their deliveries.
+/// Returns the sequence number and delay in nanoseconds of each frame from node A, in delivery order.
 fn delays(trace: &Trace) -> Vec<(u32, f64)> {
     let mut made = BTreeMap::new();
     let mut delays = Vec::new();
@@ -76,7 +77,7 @@ fn delays(trace: &Trace) -> Vec<(u32, f64)> {
 
 #[test]
 fn a_circuit_keeps_its_delay_whatever_the_others_do() {
-    // Twice a slot for each, so that A's frames meet their slots at one and the same phase.
+    // Send once every two slots, so that A's frames always have the same phase relative to its slot.
     let even = Pace::Even(SLOT.times(2).expect("short"));
     for gap in [400, 45, 10] {
         let b = Pace::Random(Duration::millis(gap));
@@ -102,7 +103,8 @@ fn a_circuit_keeps_its_delay_whatever_the_others_do() {
 
 #[test]
 fn in_packets_the_wait_grows_as_that_of_pollaczek_and_khinchine() {
-    // A and B at random: together Poisson, and all frames as long: M/D/1.
+    // A and B together form a Poisson process, and all frames have the same length, so this is an M/D/1
+    // queue.
     for load in [0.5, 0.8, 0.9] {
         let gap = Pace::Random(Duration((2.0 * SLOT.0 as f64 / load) as u64));
         let shared = Shared {
@@ -117,7 +119,7 @@ fn in_packets_the_wait_grows_as_that_of_pollaczek_and_khinchine() {
             .map(|seed| {
                 let engine = run(Setup { seed: Seed(seed), ..shared.setup(&[], &[]) });
                 let delays = delays(engine.trace());
-                // The first meet a queue that is still filling.
+                // Skip the first frames, while the queue is still warming up.
                 let rest = &delays[delays.len() / 4..];
                 rest.iter().map(|(_, took)| took).sum::<f64>() / rest.len() as f64
             })
@@ -126,7 +128,7 @@ fn in_packets_the_wait_grows_as_that_of_pollaczek_and_khinchine() {
         let mean = means.iter().sum::<f64>() / n;
         let variance = means.iter().map(|m| (m - mean) * (m - mean)).sum::<f64>() / (n - 1.0);
         let tolerance = 5.0 * (variance / n).sqrt();
-        // Two hops of a microsecond each, the frame itself, and ρ / 2 (1 − ρ) frames of waiting.
+        // Two hops of 1 µs each, one frame time, and ρ / (2 (1 − ρ)) frame times of queueing.
         let expected = 2_000.0 + SLOT.0 as f64 * (1.0 + load / (2.0 * (1.0 - load)));
         assert!(tolerance < expected / 3.0, "at {load} ±{tolerance} shows nothing");
         assert!(
@@ -138,7 +140,7 @@ fn in_packets_the_wait_grows_as_that_of_pollaczek_and_khinchine() {
 
 #[test]
 fn a_finite_queue_turns_delay_into_loss() {
-    // Half as much again as the line carries.
+    // Offer 1.5 times the link's capacity.
     let gap = Pace::Random(Duration((2.0 * SLOT.0 as f64 / 1.5) as u64));
     let of = |room| {
         let shared = Shared {
@@ -159,16 +161,16 @@ fn a_finite_queue_turns_delay_into_loss() {
         (came, lost, longest, delays.last().expect("some came").1)
     };
     let (came, lost, longest, _) = of(20);
-    // The line is next to never idle, so that it carries what it can and a third is lost.
+    // The link is almost never idle, so it carries its full capacity and a third of the frames are lost.
     assert_share(lost, came, 1.0 - 1.0 / 1.5, "frames lost to a queue of 20");
     assert!(longest <= (21 * SLOT.0 + 2_000) as f64, "{longest} ns is bounded by the queue");
     let (_, lost, longest, last) = of(100_000);
     assert_eq!(lost, 0);
-    // After 200 s a third of what came still waits: 100 s worth of work came in 66.7 s.
+    // After 200 s a third of the frames are still queued: the last 66.7 s brought 100 s of work.
     assert!(longest > 50e9 && last > 50e9, "{longest} ns at most, {last} ns at last: it grows for ever");
 }
 
-/// Losses, duplicates, flipped bits, packets that overtake, and a heavy tail.
+/// Faults that cause packet loss, duplication, corruption, reordering and heavy-tailed delays.
 const WILD: [&str; 2] = ["reliable", "latency"];
 const WILD_DIALS: [(&str, i64); 7] = [
     ("reliable.loss", 20_000),
@@ -180,8 +182,8 @@ const WILD_DIALS: [(&str, i64); 7] = [
     ("latency.jitter", 20_000_000),
 ];
 
-/// In how many of a thousand runs of six seconds A's frames did not all come once and in order, and how many of those
-/// came that were made up to a second before the end.
+/// Simulates 1,000 six-second runs. Returns the number of runs in which node A's frames were not delivered
+/// exactly once and in order, and the delivered fraction of the frames created in the first five seconds.
 fn broken_and_delivered(is_stream: bool, broken: &[&str], dials: &[(&str, i64)]) -> (usize, f64) {
     let shared = Shared {
         sharing: Sharing::Packets,
@@ -254,7 +256,7 @@ fn a_frame_is_sent_again_at_the_third_acknowledgement_that_says_the_same() {
                 && trace.label_word(event) == AGAIN
                 && trace.label_number(event) == Some(nth)
         });
-        // One says that all before it is there, and three say it once more.
+        // The first acknowledgement covers the earlier frames, and the next three are duplicates.
         let third = same.nth(3).expect("those behind it got through");
         assert_eq!(again.map(|event| trace.turn_of(event)), Some(trace.turn_of(third)), "frame {nth}");
         lost += 1;
@@ -264,7 +266,7 @@ fn a_frame_is_sent_again_at_the_third_acknowledgement_that_says_the_same() {
 
 #[test]
 fn narrow_links_break_datagrams_and_a_stream_keeps_them() {
-    // What A and B send is about as much as the link from M to Z carries, and four frames find room.
+    // A and B roughly saturate the link from M to Z, whose queue holds four frames.
     let dials = [("bandwidth.capacity", 4_400), ("bandwidth.queue", 60)];
     let (bad, _) = broken_and_delivered(false, &["bandwidth"], &dials);
     assert!(bad > 900, "{bad} runs of datagrams with something missing");

@@ -1,4 +1,4 @@
-//! Two assumptions broken at a time, for every pair of them: what a remedy promises whatever happens it keeps here too.
+//! Checks that the unconditional guarantees of each mitigation hold under every pair of faults.
 
 use lightcone::base::Seed;
 use lightcone::faults;
@@ -7,19 +7,19 @@ use lightcone::sim::{Settings, Tape};
 
 use crate::players::finish;
 
-/// How many runs there are of each pair.
+/// The number of seeds to try for each pair of faults.
 const SEEDS: u64 = 20;
 
-/// A claim of a scene, by its id, and the dials that choose a program.
+/// A guarantee to test: a scene, the dials that select its program, and the ID of one of its claims.
 struct Promise {
     scene: &'static str,
     dials: &'static [(&'static str, i64)],
     claim: &'static str,
 }
 
-/// What holds whatever is broken.
+/// Guarantees that must hold under any faults.
 const KEPT: [Promise; 7] = [
-    // No command burns twice: keys noted in one step with the burn, and conditional writes.
+    // No command runs twice, with either atomically recorded idempotency keys or conditional writes.
     Promise {
         scene: "thruster",
         dials: &[("thruster.lost", 1), ("thruster.remedy", 1)],
@@ -30,7 +30,7 @@ const KEPT: [Promise; 7] = [
         dials: &[("thruster.lost", 1), ("thruster.remedy", 4)],
         claim: "condition-burns-once",
     },
-    // A careful call ends within its budget, and its error names the step.
+    // The careful client's call ends within its time budget, and its error names the failed step.
     Promise { scene: "calls", dials: &[("calls.trouble", 0)], claim: "careful-ends" },
     Promise { scene: "calls", dials: &[("calls.trouble", 0)], claim: "errors-name-step" },
     // No record is applied twice, unless something was forged.
@@ -39,7 +39,7 @@ const KEPT: [Promise; 7] = [
     Promise { scene: "delivery", dials: &[("delivery.policy", 3)], claim: "effectively-once" },
 ];
 
-/// The same without the remedy.
+/// Guarantees that are expected to fail, because their programs lack the mitigation.
 const BROKEN: [Promise; 3] = [
     Promise {
         scene: "thruster",
@@ -50,7 +50,7 @@ const BROKEN: [Promise; 3] = [
     Promise { scene: "delivery", dials: &[("delivery.policy", 1)], claim: "applied-once" },
 ];
 
-/// The pairs of faults under which a promise was broken, each with the seed of the first such run.
+/// Returns the pairs of faults that violate `promise`, each with the first failing seed.
 fn broken(promise: &Promise) -> Vec<(&'static str, &'static str, u64)> {
     let mut found = Vec::new();
     for (place, one) in faults::ALL.iter().enumerate() {

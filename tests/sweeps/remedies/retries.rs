@@ -1,4 +1,5 @@
-//! The remedies against doing a command twice, over many seeds and against the closed forms of retrying.
+//! Tests retries against closed-form probabilities, and the mechanisms that prevent duplicate execution, over
+//! many seeds.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -13,7 +14,7 @@ use crate::players::{A, B, CALM, assert_share, faults_with, run};
 const SEEDS: u64 = 1_000;
 const SECOND: i64 = 1_000_000_000;
 
-/// How many commands there are in a run.
+/// The number of commands sent in each run.
 pub(super) const COMMANDS: u32 = 4;
 
 pub(super) const RETRY: Retry = Retry {
@@ -24,7 +25,7 @@ pub(super) const RETRY: Retry = Retry {
     has_jitter: true,
 };
 
-/// The ground commands so many burns, far enough apart that each is settled before the next, or all at once.
+/// Simulates a ground station that sends `COMMANDS` burn commands to a thruster, at intervals of `apart`.
 pub(super) fn commands(
     remedy: Remedy,
     apart: Duration,
@@ -59,7 +60,7 @@ pub(super) fn commands(
     })
 }
 
-/// How often each command burned.
+/// Returns how many times each burn command was executed, keyed by command number.
 pub(super) fn burns(trace: &Trace) -> BTreeMap<u32, u32> {
     let mut burns = BTreeMap::new();
     for event in trace.events().filter(|&event| trace.node(event) == B && trace.label_word(event) == BURNED) {
@@ -72,7 +73,7 @@ pub(super) fn burns(trace: &Trace) -> BTreeMap<u32, u32> {
     burns
 }
 
-/// How many commands the ground settled with this word.
+/// Counts the commands that the ground station finished with the outcome label `word`.
 pub(super) fn settled(trace: &Trace, word: &str) -> usize {
     trace.events().filter(|&e| trace.kind(e) == EventKind::Decide && trace.label_word(e) == word).count()
 }
@@ -93,7 +94,8 @@ fn retries_do_what_their_closed_form_says() {
     let never = (0..RETRY.attempts).map(|_| 1.0 - answered).product::<f64>();
     assert_share(total(&|trace| settled(trace, GAVE_UP)), n, never, "commands that were given up");
     assert_share(total(&|trace| settled(trace, DONE)), n, 1.0 - never, "commands that were answered");
-    // How often a command has burned so far, and how likely that is while there is no answer; then one more attempt.
+    // `open[k]` is the probability that a command is still unanswered and has run `k` times. Each iteration
+    // adds one attempt.
     let (arrives_only, lost) = ((1.0 - p) * p, p);
     let (mut open, mut twice) = (vec![1.0], 0.0);
     for _ in 0..RETRY.attempts {
@@ -151,7 +153,7 @@ fn pauses_between_attempts_grow_are_drawn_and_stay_below_the_cap() {
     }
 }
 
-/// Losses, duplicates, packets that overtake, pauses, and crashes in the middle of a turn.
+/// Faults that cause packet loss, duplication and reordering, process pauses, and mid-turn crashes.
 const WILD: [&str; 4] = ["reliable", "latency", "pauses", "crashes"];
 const WILD_DIALS: [(&str, i64); 9] = [
     ("reliable.loss", 200_000),
@@ -165,7 +167,8 @@ const WILD_DIALS: [(&str, i64); 9] = [
     ("crashes.torn", 1_000_000),
 ];
 
-/// In how many of the runs some command burned twice, and in how many one was answered as done that never burned.
+/// Runs every seed under heavy faults. Returns the number of runs that executed a command twice, and the
+/// number that acknowledged an unexecuted command.
 fn wild(remedy: Remedy) -> (usize, usize) {
     let retry = Retry { attempts: 8, ..RETRY };
     let (mut twice, mut never) = (0, 0);

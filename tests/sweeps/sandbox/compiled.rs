@@ -1,7 +1,8 @@
-//! Every shipped program, and three first drafts, give the same events interpreted and compiled by `rustc`.
+//! Checks that every shipped program, and three student-style drafts, behave the same when interpreted and
+//! when compiled by `rustc`.
 //!
-//! The interpreted run under faults decides what reaches each node and when. The compiled text gets the same inputs, and must
-//! write, send, note and fail as the trace says.
+//! An interpreted run with faults determines each node's inputs and their timing. The compiled program gets
+//! the same inputs, and its writes, sends, notes and failures must match the trace.
 
 use std::fmt::Write as _;
 use std::process::Command;
@@ -15,12 +16,14 @@ use super::texts::{spec, stormy};
 
 const SEEDS: u64 = 12;
 
-/// Written as a student first would, with floats, hash walks, text, heaps and hand-written orders.
+/// Programs in the style of a student's first draft, with floats, hash map iteration, strings, heaps and
+/// custom orderings.
 const DRAFTS: [&str; 3] = ["phi-bug", "causal-bug", "commit-bug"];
 
 const MS: i64 = 1_000_000;
 
-/// The download with the driver appended, and with `Debug` derived so that the driver can print messages.
+/// Returns the program as standalone Rust with the test driver appended. Adds `Debug` derives so that the
+/// driver can print messages.
 fn with_driver(text: &str) -> String {
     let check = |name: &str| match text.lines().find(|line| line.starts_with(&format!("fn {name}("))) {
         Some(line) if line.contains("&[i64]") => format!("{name}(&nodes, &skews)"),
@@ -42,7 +45,8 @@ fn with_driver(text: &str) -> String {
     sandbox::standalone(text).lines().map(debug).collect::<String>() + &driver
 }
 
-/// A line about a message as its variant and its sorted numbers, which `Debug` and JSON have in common.
+/// Reduces the message in an output line to its variant name and sorted numbers, so that its `Debug` and JSON
+/// forms compare equal.
 fn comparable(line: &str) -> String {
     let Some((head, message)) = line.split_once(": ").filter(|(head, _)| head.contains(" sends to ")) else {
         return line.to_owned();
@@ -53,7 +57,7 @@ fn comparable(line: &str) -> String {
     format!("{head}: {} {numbers:?}", words.take(1).collect::<String>())
 }
 
-/// The inputs of a run for the driver, and the lines that it should print.
+/// Converts a run to an input script for the test driver, and the lines that the driver is expected to print.
 fn script(engine: &Engine, seed: Seed) -> (String, Vec<String>) {
     let (trace, nodes) = (engine.trace(), engine.setup().nodes.len());
     let (mut script, mut expected, mut draws) = (format!("{nodes}\n"), Vec::new(), vec![0; nodes]);
@@ -126,7 +130,7 @@ fn script(engine: &Engine, seed: Seed) -> (String, Vec<String>) {
 fn every_shipped_program_has_the_same_events_when_it_is_compiled() {
     let (folder, mut programs) = (folder("sandbox-compiled"), SHIPPED.clone());
     programs.extend(DRAFTS.map(|name| (name.to_owned(), known(name))));
-    // Faces are the simulator's doing, so the driver has none.
+    // Disable traitors, because the simulator implements them and the driver does not.
     programs.iter_mut().for_each(|(_, text)| *text = text.replace("// traitors:", "// Not here:"));
     let mut main = "#![allow(warnings)]\n".to_owned();
     let mut drivers = String::new();

@@ -1,4 +1,4 @@
-//! The labels in the picture of each known bug's story.
+//! Checks the diagram labels that accompany the narrated counterexample of each known bug.
 
 use lightcone::app::picture::PictureCache;
 use lightcone::app::{LessonMsg, Model, Msg, screen};
@@ -8,10 +8,11 @@ use lightcone::scenes::sandbox;
 use super::programs::known;
 use super::{Found, bugs, found};
 
-/// The stage in windows that are 1440 and 390 px wide, and whether time runs down.
+/// `(size, is_vertical)` of the stage in windows that are 1440 and 390 px wide.
 const STAGES: [((f64, f64), bool); 2] = [((810.0, 610.0), false), ((378.0, 500.0), true)];
 
-/// The messages and changes of the short story and of the `chosen` sentence that have happened and lack a label.
+/// Returns the messages and state changes that have already occurred but lack a diagram label. Only the
+/// story's main sentences and the sentence `chosen` are checked.
 fn unlabelled(model: &Model, stage: &Stage, chosen: usize) -> Vec<String> {
     let (trace, labels, mut missing) = (model.trace(), &stage.picture.labels, Vec::new());
     let story = screen::story(model).iter().map(|(_, sentence)| sentence).enumerate();
@@ -33,7 +34,7 @@ fn unlabelled(model: &Model, stage: &Stage, chosen: usize) -> Vec<String> {
             !is_due || sentence.text.starts_with(trace.shown_name(trace.node(sentence.event))),
             "{sentence:?}"
         );
-        // A phone may have no room for a long change.
+        // A phone may lack the space for a long state-change label.
         if is_due && !stage.picture.frame.is_vertical && labels.iter().all(|label| label.text != sentence.tag)
         {
             missing.push(sentence.tag.clone());

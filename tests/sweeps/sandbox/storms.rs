@@ -1,4 +1,5 @@
-//! The search under storms: publicly known bugs, the least counterexample, any number of threads, and the header's faults.
+//! Tests the random-fault search: finding known bugs, minimal counterexamples, determinism across thread
+//! counts, and the faults declared in a program's header.
 
 use lightcone::app::{Link, screen};
 use lightcone::explore::searcher::random_faults::TURNS;
@@ -10,7 +11,7 @@ use super::texts::spec;
 use super::{bugs, found, search};
 use crate::size::is_all;
 
-/// The run without each of its faults in turn.
+/// Returns every variant of `run` that has exactly one injected fault removed.
 fn without_each(run: &RunSpec) -> Vec<RunSpec> {
     let mut runs = Vec::new();
     for (place, action) in run.tape.actions().iter().enumerate() {
@@ -75,7 +76,7 @@ fn any_number_of_threads_finds_the_same_run_after_the_same_turns() {
 #[test]
 fn figure_8_keeps_few_cuts_and_is_the_same_on_any_number_of_threads() {
     let run = found("figure8-bug").run;
-    // Leaving out single faults of the first failing runs keeps nine.
+    // Removing faults only one at a time from the first failing runs would leave nine.
     assert!(without_each(&run).len() <= 4, "{:?}", run.tape);
     assert!(without_each(&run).iter().all(|less| finish(less).halt().is_none()), "{:?}", run.tape);
     if is_all() {

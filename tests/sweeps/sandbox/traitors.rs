@@ -1,6 +1,6 @@
-//! What the search finds with traitors, in wrong and right texts of PBFT.
+//! Tests the search with Byzantine nodes on buggy and correct implementations of PBFT.
 //!
-//! Ten further seeds, and the whole search of the right text, run only with `LIGHTCONE_ALL=1`.
+//! Ten more seeds, and the full search of the correct implementation, run only with `LIGHTCONE_ALL=1`.
 
 use lightcone::app::{Link, screen};
 use lightcone::base::Seed;

@@ -1,4 +1,5 @@
-//! Each dare is met by its solution, and not by waiting or by the attempts that come to mind first.
+//! Checks that each playground dare is met by its intended solution, but not by waiting or by the obvious
+//! wrong attempts.
 
 use lightcone::base::Duration;
 use lightcone::scenes::shop::{Dare, Kind, SCENE};
@@ -6,7 +7,8 @@ use lightcone::sim::Act;
 
 use super::{ALL_DEFENCES, ALL_FAULTS, Game, seeds};
 
-/// Whether a dare is met within so many seconds. The moves, between commas, are 20 s apart.
+/// Returns whether `dare` is completed within `seconds`. `moves` lists comma-separated groups of switch
+/// changes, applied 20 s apart.
 fn is_met(dare: Dare, seed: u64, moves: &str, seconds: u64) -> bool {
     let (mut game, mut moves, mut was_met) = (Game::flipped(seed, ""), moves.split(','), false);
     for second in 0..seconds {
@@ -20,7 +22,7 @@ fn is_met(dare: Dare, seed: u64, moves: &str, seconds: u64) -> bool {
     was_met
 }
 
-/// In how many percent of the seeds it is.
+/// Returns the percentage of seeds for which `moves` complete `dare` within `seconds`.
 fn success(dare: Dare, moves: &str, seconds: u64) -> u64 {
     seeds().filter(|&seed| is_met(dare, seed, moves, seconds)).count() as u64 * 100 / seeds().end
 }

@@ -1,4 +1,5 @@
-//! What each fault does alone, with the tempting defence and with the right one, and how soon it shows.
+//! Tests each fault's effect on the shop with no defence, a tempting defence and the right one, and how soon
+//! the effect appears.
 
 use std::ops::RangeInclusive;
 
@@ -11,13 +12,14 @@ type Percent = RangeInclusive<usize>;
 const NONE: Percent = 0..=0;
 const ALL: Percent = 100..=100;
 
-/// The orders of many seeds: once with the switches as settings, and once with them flipped in mid-run.
+/// Collects two samples of purchase orders over many seeds: with the named switches on from the start, and
+/// turned on mid-run.
 fn samples(names: &str) -> [Vec<Order>; 2] {
     [Game::new, Game::flipped]
         .map(|start| seeds().flat_map(|seed| start(seed, names).next_orders(40)).collect())
 }
 
-/// Holds the shares of the orders that are late, fail and are paid twice.
+/// Asserts that the percentages of late, failed and double-charged orders lie in the `expected` ranges.
 #[track_caller]
 fn shares(names: &str, expected: &[Percent; 3]) {
     let tests: [fn(&Order) -> bool; 3] =
@@ -42,7 +44,8 @@ fn a_healthy_shop_is_punctual_with_defences_or_without() {
 
 #[test]
 fn loss_needs_retries_and_retries_need_a_key() {
-    // Six messages: 1 - 0.88^6 is 54 %. Two come after the charge: 1 - 0.88^2 is 23 %. Five tries: 0.54^5 is 4 %.
+    // One of six messages is lost: 1 - 0.88^6 = 54 %. One of the two after the charge is lost: 1 - 0.88^2 =
+    // 23 %. All five attempts fail: 0.54^5 is about 4 %.
     shares("reliable", &[NONE, 47..=61, NONE]);
     shares("reliable retry", &[25..=40, 0..=6, 15..=28]);
     shares("reliable retry key", &[42..=57, 1..=8, NONE]);
@@ -142,7 +145,7 @@ fn the_shop_heals_from_all_eight_and_switching_defences_harms_no_order() {
         let mut game = Game::flipped(seed, ALL_FAULTS);
         game.flip(ALL_DEFENCES).play(Duration::secs(20)).flip(&back(ALL_FAULTS));
         assert!(!game.next_orders(8).iter().any(is_harmed), "seed {seed}");
-        // With latency, calls are under way when a switch moves.
+        // With latency, calls are in flight when a switch changes.
         let (mut game, defences) =
             (Game::flipped(seed, "latency"), "key batch compress sign lookup negotiate");
         game.play(GAP).flip(defences).play(Duration::secs(5)).flip(&back(defences)).next_orders(3);
@@ -164,7 +167,8 @@ fn at_the_scenes_seed_loss_harms_soon_and_retries_soon_charge_twice() {
     }
 }
 
-/// The first message of an order's first try that is lost, unreadable or the attacker's.
+/// Finds the first lost, unreadable or attacker-sent message in an order's first attempt, and returns its
+/// loss, attack and message kind.
 fn first_trouble(game: &Game, order: &Order) -> Option<(Option<Loss>, Option<shop::Attack>, shop::Kind)> {
     let mut first_try =
         game.ledger.parcels(order).map(|(_, parcel)| parcel).filter(|parcel| !parcel.is_retry);

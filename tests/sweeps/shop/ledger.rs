@@ -1,4 +1,5 @@
-//! The ledger, the sentences and the claims, held against the raw trace of rounds with random flips.
+//! Checks the shop's ledger, explanations and claims against the raw traces of games with random switch
+//! changes.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +10,8 @@ use lightcone::sim::{self, EventKind, Trace};
 
 use super::{ALL_DEFENCES, ALL_FAULTS, Game, seeds};
 
-/// A round with a random flip every two seconds or so. The ledger is read after each turn.
+/// Plays a game that changes a random switch about every two seconds, and updates the ledger after every
+/// turn.
 fn random_round(seed: u64) -> Game {
     let mut draw = Chance::new(Seed(seed), "visitor")
         .draw("flips", Cause { from: ANN, to: ANN, nth: 0, copy: 0, hop: 0 });
@@ -33,13 +35,15 @@ fn random_round(seed: u64) -> Game {
     game
 }
 
-/// The events of Ann, shop and bank, and the attacker's sends, by the number in their labels.
+/// Groups the events of the customer, shop and bank, and the attacker's sends, by the order number in their
+/// labels.
 fn events_by_order(trace: &Trace) -> Vec<Vec<EventId>> {
     let mut all = vec![Vec::new(); 201];
     for event in
         trace.events().filter(|&event| trace.node(event) <= BANK || trace.kind(event) == EventKind::Send)
     {
-        // The bank's question has no number, but follows the mark on a call that has.
+        // The bank's `format?` query has no order number, so take it from the call that the bank could not
+        // read.
         let numbered = match (trace.kind(event), trace.label_word(event)) {
             (EventKind::Send, "format?") => {
                 trace.previous(event).and_then(|mark| trace.sent(trace.message(mark)?))
@@ -96,7 +100,7 @@ fn outcomes_equal_a_plain_recount_however_often_the_ledger_is_read() {
     assert_eq!(seen.len(), 5);
 }
 
-/// Phrases, each with whether the order's raw events and fates bear it out.
+/// Returns the phrases that an order's explanation may contain, each with whether the raw trace supports it.
 fn evidence(trace: &Trace, events: &[EventId], sentence: &str) -> Vec<(&'static str, bool)> {
     let messages = sends(trace, events);
     let is_named = |message: &&MessageId| {
@@ -168,7 +172,8 @@ fn evidence(trace: &Trace, events: &[EventId], sentence: &str) -> Vec<(&'static 
 #[test]
 fn each_sentence_names_a_cause_that_the_fates_bear_out() {
     let (mut used, mut phrases) = (BTreeSet::new(), BTreeSet::new());
-    // Random flips seldom upgrade the bank between a call and its answer, compress during a storm, or block all retries.
+    // Add cases that random switching rarely produces: a bank upgrade mid-call, compression during a retry
+    // storm, and all retries blocked.
     let mut upgraded = Game::new(0, "");
     upgraded.play(Duration::millis(600)).flip("homogeneous").play(Duration::millis(4_900));
     let mut draining = Game::new(0, "bandwidth retry key");
