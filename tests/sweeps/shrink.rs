@@ -94,7 +94,7 @@ fn assert_is_minimal(shrunk: &Shrunk, claim: &Claim, what: &str) {
 }
 
 #[test]
-fn what_is_left_of_each_cell_fails_and_without_any_part_does_not() {
+fn failing_matrix_cells_shrink_to_minimal_runs() {
     let text = std::fs::read_to_string("www/matrix.txt").expect("the rows");
     let (mut shrunk_cells, mut unfinished) = (0, Vec::new());
     for row in Row::read(&text).expect("rows") {
@@ -116,7 +116,7 @@ fn what_is_left_of_each_cell_fails_and_without_any_part_does_not() {
 }
 
 #[test]
-fn a_planted_loss_is_what_is_left() {
+fn shrinking_isolates_a_planted_message_loss() {
     // Drop the reply to the second command, among several harmless actions.
     let row = row("retry | Retry | thruster burns-once | thruster.lost=1");
     let planted = MessageRef { from: NodeId(1), to: NodeId(0), nth: 1, copy: 0 };
@@ -146,7 +146,7 @@ fn a_planted_loss_is_what_is_left() {
 }
 
 #[test]
-fn a_loss_by_chance_is_a_single_touch_of_an_answer() {
+fn random_failure_shrinks_to_one_affected_packet() {
     let row = row("retry | Retry | thruster burns-once | thruster.lost=1");
     let mut spec = row.spec(&["reliable", "latency", "pauses", "bandwidth"]).expect("settings that fit");
     let mut found = BTreeSet::new();
@@ -170,7 +170,7 @@ fn a_loss_by_chance_is_a_single_touch_of_an_answer() {
 }
 
 #[test]
-fn a_planted_crash_among_many_is_what_is_left() {
+fn shrinking_isolates_one_crash_among_many() {
     // Both generals crash repeatedly, but one crash is enough to violate the claim.
     let row = row("generals | Both | two-generals both-attack | crashes.every=3000000000");
     let spec = row.spec(&["crashes", "clocks"]).expect("settings that fit");
@@ -214,7 +214,7 @@ fn a_failure_of_two_thousand_events_is_shrunk_in_few_runs() {
 }
 
 #[test]
-fn a_run_that_keeps_its_claim_is_not_shrunk() {
+fn passing_run_is_not_shrunk() {
     let row = row("letters | Letters | crossed-letters both-answered");
     let spec = row.spec(&["latency"]).expect("settings that fit");
     assert!(shrink(&spec, row.claim, None).is_none());
@@ -222,7 +222,7 @@ fn a_run_that_keeps_its_claim_is_not_shrunk() {
 }
 
 #[test]
-fn a_smaller_run_is_not_made_smaller_again() {
+fn shrinking_is_idempotent() {
     let row = row("letters | Letters | crossed-letters both-answered | reliable.loss=300000");
     let spec = row.spec(&["reliable", "crashes"]).expect("settings that fit");
     let once = smallest(&spec, row.claim, None, (0..20).map(Seed)).expect("letters are lost");

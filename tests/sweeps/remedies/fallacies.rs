@@ -57,27 +57,27 @@ fn late_answers_double_commands_unless_they_have_keys(fault: &str, dials: &[(&st
 }
 
 #[test]
-fn latency_breaks_retries_and_keys_keep_them() {
+fn idempotency_keys_prevent_duplicates_caused_by_latency() {
     let dials = [("latency.extra", SECOND), ("latency.jitter", 500 * MILLISECOND), ("latency.tail", 0)];
     late_answers_double_commands_unless_they_have_keys("latency", &dials);
 }
 
 #[test]
-fn transport_cost_breaks_retries_and_keys_keep_them() {
+fn idempotency_keys_prevent_duplicates_caused_by_slow_processors() {
     // Slow processors take a second per message at each end.
     let dials = [("transport-cost.message", 10 * MILLISECOND)];
     late_answers_double_commands_unless_they_have_keys("transport-cost", &dials);
 }
 
 #[test]
-fn different_links_break_retries_and_keys_keep_them() {
+fn idempotency_keys_prevent_duplicates_caused_by_slow_links() {
     // The satellite link is narrow and passes through two distant relays.
     let dials = [("homogeneous.narrow-delay", 1_200 * MILLISECOND)];
     late_answers_double_commands_unless_they_have_keys("homogeneous", &dials);
 }
 
 #[test]
-fn administrators_break_bare_numbers_and_three_customs_keep_them() {
+fn rolling_upgrade_corrupts_values_unless_messages_are_versioned() {
     let dials = |custom| {
         [
             ("versions.custom", custom),
@@ -111,7 +111,7 @@ fn administrators_break_bare_numbers_and_three_customs_keep_them() {
 }
 
 #[test]
-fn wrong_clocks_break_last_write_wins_and_versions_keep_it() {
+fn clock_skew_breaks_last_write_wins_but_not_version_vectors() {
     let with = |versions| {
         let offset = ("clocks.offset", 50 * MILLISECOND);
         let dials = [("last-write-wins.skew", 0), ("last-write-wins.versions", versions), offset];
@@ -157,7 +157,7 @@ fn moving(source: &Source) -> Setup {
 }
 
 #[test]
-fn moves_break_a_fixed_address_and_rediscovery_keeps_calls() {
+fn moving_nodes_break_fixed_addresses_but_not_rediscovery() {
     let of = |source: &Source| {
         let mut shares = Vec::new();
         let mut engine = Engine::new(Arc::new(moving(source)));
@@ -197,7 +197,7 @@ fn mean_within(values: &[f64]) -> (f64, f64) {
 }
 
 #[test]
-fn a_liar_breaks_who_believes_the_first_and_a_majority_of_three_keeps_the_truth() {
+fn majority_vote_tolerates_one_lying_sensor() {
     const VOTER: NodeId = NodeId(3);
     let of = |agree: usize| {
         let spawn = move |node: NodeId| -> Box<dyn Program> {

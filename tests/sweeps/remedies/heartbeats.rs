@@ -28,7 +28,7 @@ fn suspected(probe: i64, dials: &[(&str, i64)]) -> u64 {
 }
 
 #[test]
-fn a_heartbeat_never_suspects_a_stuck_worker_and_a_synthetic_transaction_always() {
+fn only_synthetic_transactions_detect_a_stuck_worker() {
     for dials in [&[][..], &[("latency.jitter", 400_000_000), ("latency.shape", 0)]] {
         assert_eq!([0, 1, 2].map(|probe| suspected(probe, dials)), [0, 0, SEEDS], "{dials:?}");
     }

@@ -76,7 +76,7 @@ fn delays(trace: &Trace) -> Vec<(u32, f64)> {
 }
 
 #[test]
-fn a_circuit_keeps_its_delay_whatever_the_others_do() {
+fn circuit_delay_is_constant_under_any_background_load() {
     // Send once every two slots, so that A's frames always have the same phase relative to its slot.
     let even = Pace::Even(SLOT.times(2).expect("short"));
     for gap in [400, 45, 10] {
@@ -102,7 +102,7 @@ fn a_circuit_keeps_its_delay_whatever_the_others_do() {
 }
 
 #[test]
-fn in_packets_the_wait_grows_as_that_of_pollaczek_and_khinchine() {
+fn packet_switching_delay_matches_the_pollaczek_khinchine_formula() {
     // A and B together form a Poisson process, and all frames have the same length, so this is an M/D/1
     // queue.
     for load in [0.5, 0.8, 0.9] {
@@ -217,7 +217,7 @@ fn a_stream_delivers_each_frame_once_and_in_order_in_every_run_and_datagrams_do_
 }
 
 #[test]
-fn a_frame_is_sent_again_at_the_third_acknowledgement_that_says_the_same() {
+fn frame_is_retransmitted_on_the_third_duplicate_ack() {
     let setup = || {
         let shared = Shared {
             sharing: Sharing::Packets,
@@ -265,7 +265,7 @@ fn a_frame_is_sent_again_at_the_third_acknowledgement_that_says_the_same() {
 }
 
 #[test]
-fn narrow_links_break_datagrams_and_a_stream_keeps_them() {
+fn stream_recovers_from_congestion_loss_but_datagrams_do_not() {
     // A and B roughly saturate the link from M to Z, whose queue holds four frames.
     let dials = [("bandwidth.capacity", 4_400), ("bandwidth.queue", 60)];
     let (bad, _) = broken_and_delivered(false, &["bandwidth"], &dials);

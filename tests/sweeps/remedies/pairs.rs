@@ -76,7 +76,7 @@ fn broken(promise: &Promise) -> Vec<(&'static str, &'static str, u64)> {
 }
 
 #[test]
-fn remedies_keep_their_promises_when_any_two_assumptions_are_broken() {
+fn mitigations_hold_under_every_pair_of_faults() {
     for promise in &KEPT {
         let found = broken(promise);
         assert!(found.is_empty(), "{} {:?}: {found:?}", promise.scene, promise.dials);
@@ -84,7 +84,7 @@ fn remedies_keep_their_promises_when_any_two_assumptions_are_broken() {
 }
 
 #[test]
-fn without_a_remedy_many_pairs_break_what_it_promises() {
+fn unmitigated_programs_fail_under_many_fault_pairs() {
     for promise in &BROKEN {
         let found = broken(promise);
         assert!(found.len() >= 20, "{} {:?}: {found:?}", promise.scene, promise.dials);

@@ -82,7 +82,7 @@ pub(super) const LOSS: i64 = 300_000;
 const APART: Duration = Duration::secs(60);
 
 #[test]
-fn retries_do_what_their_closed_form_says() {
+fn retry_outcomes_match_closed_form_probabilities() {
     let runs: Vec<Engine> = (0..SEEDS)
         .map(|seed| commands(Remedy::None, APART, RETRY, &["reliable"], &[("reliable.loss", LOSS)], seed))
         .collect();
@@ -128,7 +128,7 @@ fn compare_and_set_applies_commands_in_their_order_where_a_plain_set_does_not() 
 }
 
 #[test]
-fn pauses_between_attempts_grow_are_drawn_and_stay_below_the_cap() {
+fn backoff_is_exponential_jittered_and_capped() {
     let retry = Retry { attempts: 7, ..RETRY };
     let all_lost = [("reliable.loss", 1_000_000)];
     let mut pauses: BTreeMap<usize, Vec<f64>> = BTreeMap::new();
@@ -187,7 +187,7 @@ fn wild(remedy: Remedy) -> (usize, usize) {
 }
 
 #[test]
-fn only_one_step_or_a_condition_is_safe_in_every_run() {
+fn only_atomic_keys_and_conditional_writes_are_always_safe() {
     let (twice, never) = wild(Remedy::None);
     assert!(twice > 500 && never == 0, "without a remedy: {twice} runs with two burns, {never} with none");
     assert_eq!(wild(Remedy::KeysInOneStep), (0, 0));

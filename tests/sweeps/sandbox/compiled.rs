@@ -127,7 +127,7 @@ fn script(engine: &Engine, seed: Seed) -> (String, Vec<String>) {
 }
 
 #[test]
-fn every_shipped_program_has_the_same_events_when_it_is_compiled() {
+fn interpreted_and_compiled_programs_produce_the_same_events() {
     let (folder, mut programs) = (folder("sandbox-compiled"), SHIPPED.clone());
     programs.extend(DRAFTS.map(|name| (name.to_owned(), known(name))));
     // Disable traitors, because the simulator implements them and the driver does not.

@@ -32,7 +32,7 @@ fn without_each(run: &RunSpec) -> Vec<RunSpec> {
 }
 
 #[test]
-fn each_bug_is_found_in_a_run_that_needs_all_its_faults_and_ends_at_the_failure() {
+fn each_known_bug_yields_a_minimal_counterexample() {
     for name in bugs() {
         let run = Link::parse(&screen::run_link(found(name).run)).expect("its link opens").spec;
         let ended = finish(&run);
@@ -52,7 +52,7 @@ fn each_bug_is_found_in_a_run_that_needs_all_its_faults_and_ends_at_the_failure(
 }
 
 #[test]
-fn no_mended_program_fails() {
+fn search_finds_no_failure_in_fixed_programs() {
     let turns = if is_all() { TURNS } else { 4_000 };
     for name in ["backup", "broadcast", "chord", "figure8", "kafka", "mutex", "paxos", "redlock", "snapshot"]
     {
@@ -62,7 +62,7 @@ fn no_mended_program_fails() {
 }
 
 #[test]
-fn any_number_of_threads_finds_the_same_run_after_the_same_turns() {
+fn search_result_is_independent_of_thread_count() {
     let one = found("mutex-bug");
     for threads in [2, 7] {
         let (run, states) = search(&spec(&known("mutex-bug")), TURNS, threads);
@@ -74,7 +74,7 @@ fn any_number_of_threads_finds_the_same_run_after_the_same_turns() {
 }
 
 #[test]
-fn figure_8_keeps_few_cuts_and_is_the_same_on_any_number_of_threads() {
+fn figure_8_counterexample_is_small_and_independent_of_thread_count() {
     let run = found("figure8-bug").run;
     // Removing faults only one at a time from the first failing runs would leave nine.
     assert!(without_each(&run).len() <= 4, "{:?}", run.tape);
@@ -87,7 +87,7 @@ fn figure_8_keeps_few_cuts_and_is_the_same_on_any_number_of_threads() {
 }
 
 #[test]
-fn links_that_keep_order_mend_the_programs_that_assume_it() {
+fn fifo_links_fix_programs_that_assume_ordered_delivery() {
     for name in ["mutex-bug", "snapshot-bug"] {
         let turns = 2 * found(name).states as u64 + 5_000;
         let (found, _) = search(&spec(&format!("// links: fifo\n{}", known(name))), turns, 1);

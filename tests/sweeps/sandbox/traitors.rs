@@ -35,7 +35,7 @@ fn search(text: &str, seed: Seed, turns: u64) -> Option<RunSpec> {
 }
 
 #[test]
-fn every_wrong_pbft_fails_in_a_link_that_needs_each_of_its_plans() {
+fn each_buggy_pbft_fails_with_a_minimal_set_of_byzantine_faults() {
     for (name, seed) in WRONG.into_iter().flat_map(|name| seeds().map(move |seed| (name, seed))) {
         let found = search(&pbft(&format!("wrong-{name}")), seed, TURNS);
         let found = found.unwrap_or_else(|| panic!("{name}, {seed:?}: nothing was found"));
@@ -53,7 +53,7 @@ fn every_wrong_pbft_fails_in_a_link_that_needs_each_of_its_plans() {
 }
 
 #[test]
-fn the_right_pbft_passes() {
+fn search_finds_no_failure_in_correct_pbft() {
     for seed in seeds() {
         let found = search(&pbft("right"), seed, if is_all() { TURNS } else { 30_000 });
         assert!(found.is_none(), "{seed:?}: {found:?}");

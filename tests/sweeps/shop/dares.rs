@@ -38,7 +38,7 @@ fn holds(dare: Dare, (solution, seconds, least_percent): (&str, u64, u64), wrong
 }
 
 #[test]
-fn paying_for_nothing_takes_a_loss_after_the_charge() {
+fn pay_for_nothing_dare_needs_a_loss_after_the_charge() {
     holds(Dare::PayForNothing, ("reliable", 45, 90), &["latency", "topology", "secure"]);
     for (kind, sentence) in [
         (Kind::Charge, "Order 1 failed: you dropped “charge”."),
@@ -62,12 +62,12 @@ fn paying_for_nothing_takes_a_loss_after_the_charge() {
 }
 
 #[test]
-fn paying_twice_counts_only_without_loss_and_attacker() {
+fn pay_twice_dare_excludes_packet_loss_and_attacks() {
     holds(Dare::PayTwice, ("latency retry", 10, 100), &["secure", "reliable retry", "latency retry key"]);
 }
 
 #[test]
-fn ten_in_a_row_despite_loss_take_retries_and_a_key() {
+fn survive_loss_dare_needs_retries_and_an_idempotency_key() {
     holds(
         Dare::SurviveLoss,
         ("reliable retry key", 45, 80),
@@ -76,7 +76,7 @@ fn ten_in_a_row_despite_loss_take_retries_and_a_key() {
 }
 
 #[test]
-fn a_storm_must_begin_and_end_on_the_narrow_link() {
+fn end_storm_dare_needs_bandwidth_limited_throughout() {
     let wrong = [
         "bandwidth retry key",
         "bandwidth, compress",
@@ -95,7 +95,7 @@ fn one_defence_does_not_beat_the_attacker() {
 }
 
 #[test]
-fn neither_one_saving_nor_failed_orders_halve_the_bill() {
+fn halve_bill_dare_needs_both_batching_and_compression() {
     let wrong = [
         "transport-cost batch",
         "transport-cost compress",
@@ -106,7 +106,7 @@ fn neither_one_saving_nor_failed_orders_halve_the_bill() {
 }
 
 #[test]
-fn all_eight_can_be_survived() {
+fn all_defences_together_survive_all_eight_faults() {
     let all = format!("{ALL_FAULTS} {ALL_DEFENCES}");
     let wrong = ["latency", "negotiate", "retry"].map(|missing| format!("{all} -{missing}"));
     holds(Dare::SurviveAll, (&all, 65, 70), &wrong.each_ref().map(String::as_str));

@@ -37,7 +37,7 @@ fn shares(names: &str, expected: &[Percent; 3]) {
 }
 
 #[test]
-fn a_healthy_shop_is_punctual_with_defences_or_without() {
+fn orders_are_on_time_without_faults() {
     shares("", &[NONE, NONE, NONE]);
     shares(ALL_DEFENCES, &[NONE, NONE, NONE]);
 }
@@ -52,7 +52,7 @@ fn loss_needs_retries_and_retries_need_a_key() {
 }
 
 #[test]
-fn latency_makes_retries_pay_twice_and_batching_helps() {
+fn retries_under_latency_double_charge_unless_batched() {
     shares("latency", &[ALL, NONE, NONE]);
     shares("latency retry", &[NONE, NONE, ALL]);
     shares("latency batch", &[NONE, NONE, NONE]);
@@ -60,7 +60,7 @@ fn latency_makes_retries_pay_twice_and_batching_helps() {
 }
 
 #[test]
-fn retries_jam_a_narrow_link_and_backoff_only_softens_that() {
+fn retries_congest_a_narrow_link_and_backoff_only_partly_helps() {
     shares("bandwidth", &[ALL, NONE, NONE]);
     shares("bandwidth retry key", &[20..=50, 50..=80, NONE]);
     shares("bandwidth retry key backoff", &[65..=95, 5..=35, NONE]);
@@ -68,7 +68,7 @@ fn retries_jam_a_narrow_link_and_backoff_only_softens_that() {
 }
 
 #[test]
-fn the_attacker_needs_both_a_key_and_a_signature() {
+fn stopping_the_attacker_needs_idempotency_keys_and_signatures() {
     shares("secure", &[NONE, NONE, 73..=87]);
     shares("secure key", &[NONE, NONE, 33..=47]);
     shares("secure sign", &[NONE, NONE, 33..=47]);
@@ -92,7 +92,7 @@ fn only_backoff_outlasts_the_firewall() {
 }
 
 #[test]
-fn the_bill_follows_messages_and_bytes() {
+fn transport_cost_depends_on_message_count_and_size() {
     for (defences, cents) in [("", 48), ("sign", 50), ("batch", 40), ("compress", 27), ("batch compress", 19)]
     {
         for order in samples(&format!("transport-cost {defences}")).concat() {
@@ -109,7 +109,7 @@ fn only_negotiation_helps_against_a_new_format() {
 }
 
 #[test]
-fn all_defences_do_not_make_the_network_go_away() {
+fn orders_are_still_late_or_fail_with_all_faults_and_defences() {
     shares(&format!("{ALL_FAULTS} {ALL_DEFENCES}"), &[40..=70, 3..=15, NONE]);
 }
 
@@ -118,7 +118,7 @@ fn is_harmed(order: &Order) -> bool {
 }
 
 #[test]
-fn each_fault_strikes_at_once_each_time_and_flipping_it_back_heals() {
+fn each_fault_takes_effect_promptly_and_stops_when_disabled() {
     for fault in FALLACIES {
         let is_random = ["reliable", "secure"].contains(&fault);
         let mut misses = 0;
@@ -139,7 +139,7 @@ fn each_fault_strikes_at_once_each_time_and_flipping_it_back_heals() {
 }
 
 #[test]
-fn the_shop_heals_from_all_eight_and_switching_defences_harms_no_order() {
+fn shop_recovers_from_all_faults_and_toggling_defences_is_safe() {
     let back = |names: &str| format!("-{}", names.replace(' ', " -"));
     for seed in seeds() {
         let mut game = Game::flipped(seed, ALL_FAULTS);
@@ -157,7 +157,7 @@ fn the_shop_heals_from_all_eight_and_switching_defences_harms_no_order() {
 }
 
 #[test]
-fn at_the_scenes_seed_loss_harms_soon_and_retries_soon_charge_twice() {
+fn default_seed_quickly_shows_failed_orders_and_double_charges() {
     let mut healthy = Game::new(shop::SCENE.seed.0, "");
     for nth in 1..=25 {
         let mut game = healthy.play(GAP).clone();
@@ -178,7 +178,7 @@ fn first_trouble(game: &Game, order: &Order) -> Option<(Option<Loss>, Option<sho
 }
 
 #[test]
-fn an_order_that_is_run_again_with_its_remedy_meets_the_same_fault() {
+fn order_replayed_with_its_defence_hits_the_same_fault() {
     for names in [
         "reliable",
         "reliable retry",

@@ -64,7 +64,7 @@ fn sends(trace: &Trace, events: &[EventId]) -> Vec<MessageId> {
 }
 
 #[test]
-fn outcomes_equal_a_plain_recount_however_often_the_ledger_is_read() {
+fn incremental_ledger_matches_a_recount_from_the_trace() {
     let mut seen = BTreeSet::new();
     for seed in seeds() {
         let Game { engine, ledger } = random_round(seed);
@@ -170,7 +170,7 @@ fn evidence(trace: &Trace, events: &[EventId], sentence: &str) -> Vec<(&'static 
 }
 
 #[test]
-fn each_sentence_names_a_cause_that_the_fates_bear_out() {
+fn every_order_explanation_is_supported_by_the_trace() {
     let (mut used, mut phrases) = (BTreeSet::new(), BTreeSet::new());
     // Add cases that random switching rarely produces: a bank upgrade mid-call, compression during a retry
     // storm, and all retries blocked.
@@ -204,7 +204,7 @@ fn each_sentence_names_a_cause_that_the_fates_bear_out() {
 }
 
 #[test]
-fn a_sentence_says_why_a_defence_was_not_enough() {
+fn explanation_says_why_a_defence_was_not_enough() {
     for (names, cause, remedy) in [
         ("secure sign", "the charge was signed, but an attacker replayed it", Defence::Key),
         ("secure key", "an attacker forged a charge with a new key", Defence::Sign),
@@ -225,7 +225,7 @@ fn a_sentence_says_why_a_defence_was_not_enough() {
 }
 
 #[test]
-fn an_open_order_keeps_its_cause_while_ann_retries() {
+fn pending_order_explanation_keeps_its_cause_during_retries() {
     let told = |game: &Game, index: usize| game.explain(&game.ledger.orders()[index]).sentence;
     let mut game = Game::new(0, "administrator retry");
     let closed = "Ann is waiting for order 1: the bank's firewall was closed";
@@ -245,14 +245,14 @@ fn an_open_order_keeps_its_cause_while_ann_retries() {
 }
 
 #[test]
-fn a_time_is_rounded_but_never_from_late_to_punctual() {
+fn rounding_never_makes_a_late_order_look_on_time() {
     let order = Game::new(0, "").next_orders(1).remove(0);
     let tenths = |millis| Order { took: Some(Duration::millis(millis)), ..order.clone() }.tenths();
     assert_eq!([2_500, 2_501, 5_101, 5_160].map(tenths), [25, 26, 51, 52].map(Some));
 }
 
 #[test]
-fn a_call_goes_astray_exactly_while_the_address_is_shown_as_unknown() {
+fn call_is_lost_exactly_when_the_address_is_shown_as_stale() {
     let mut seen = BTreeSet::new();
     for seed in seeds() {
         let Game { mut engine, mut ledger } =
@@ -287,7 +287,7 @@ fn a_call_goes_astray_exactly_while_the_address_is_shown_as_unknown() {
 }
 
 #[test]
-fn a_short_run_ends_by_itself_with_each_breach_at_its_event() {
+fn short_run_terminates_and_reports_each_violation_at_its_event() {
     for (faults, defences, expected) in [
         ("", "", &[][..]),
         ("latency", "", &["has 1: the goods are late"]),
