@@ -1,4 +1,5 @@
-//! The instrument `rounds`: what each node tells all others, a column for each exchange, and whom it hears first in between.
+//! The `rounds` instrument. Each column shows, as a token, the value that each node broadcasts in one
+//! exchange. Arrows between the columns show whose message each node receives first.
 
 use lightcone_engine::base::{Duration, MessageId, NodeId, Sort, TrueTime};
 use lightcone_engine::sim::{Act, Engine, EventKind, Item, MessageRef};
@@ -10,19 +11,19 @@ use crate::network::large::snail;
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::{Colour, Tone};
 
-/// By how much a held message arrives after the one that overtakes it.
+/// Time by which a delayed message arrives after the one that overtakes it.
 const MARGIN: Duration = Duration::millis(1);
-/// The most columns on a phone, and elsewhere.
+/// Maximum number of columns, in the phone layout and in the wide layout.
 const MAX_COLUMNS: (u32, u32) = (5, 13);
 
-/// A message. Its rank on its link is its column.
+/// One message of a broadcast. Its sequence number on its link determines its column.
 struct Told {
     name: MessageRef,
     item: Item,
-    /// The number of its label.
+    /// The number in the message's label, if any.
     value: Option<u32>,
     sent: TrueTime,
-    /// When it arrives, unless it is lost.
+    /// The actual or expected arrival time, or `None` if the message is lost.
     due: Option<TrueTime>,
     is_held: bool,
 }
@@ -46,7 +47,7 @@ impl Told {
         })
     }
 
-    /// What the step's `ring` says of it.
+    /// Returns the annotation that the lesson step's `ring` key attaches to this message, if any.
     fn note<'a>(&self, input: &'a Input<'_>) -> Option<&'a str> {
         let trace = input.trace();
         let mut rings =
@@ -61,7 +62,7 @@ impl Told {
     }
 }
 
-/// Where the tokens stand.
+/// The layout of the table of broadcast values, with a row per node and a column per exchange.
 struct Grid {
     nodes: Vec<NodeId>,
     columns: std::ops::Range<u32>,
@@ -72,7 +73,7 @@ struct Grid {
 }
 
 impl Grid {
-    /// The last so many columns.
+    /// Lays out the last `count` columns, or as many as the layout allows.
     fn new(input: &Input<'_>, count: u32) -> Self {
         let (trace, nodes, view) = (input.trace(), input.nodes(), input.view);
         let (left, font, most) = match input.is_narrow() {
@@ -122,7 +123,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         pen.text(Point::new(right, at.y), &grid.font.cut(name, right), grid.font, Tone::Ink, Anchor::End);
         twin.rows.push(vec![name.to_owned()]);
     }
-    // Where the step points at tokens, only their inputs are drawn.
+    // If the lesson step annotates some tokens, draw only the arrows into those.
     let is_noted = |told: &Told| told.note(input).is_some();
     let has_notes = all.iter().any(is_noted);
     let has_decided =
@@ -185,14 +186,14 @@ fn told_by(all: &[Told], node: NodeId, column: u32) -> Option<&Told> {
     all.iter().find(|told| (told.name.from, told.name.nth) == (node, column))
 }
 
-/// What reaches a node before a column.
+/// Returns the messages sent to `node` in the exchange before `column`, excluding lost ones.
 fn heard_by(all: &[Told], node: NodeId, column: u32) -> Vec<&Told> {
     all.iter()
         .filter(|told| (told.name.to, told.name.nth + 1) == (node, column) && told.due.is_some())
         .collect()
 }
 
-/// What lets the second of these messages arrive first.
+/// Returns the action that makes the second message in `heard` arrive first, by adding or removing a delay.
 fn swap(heard: &[&Told]) -> Option<Action> {
     let [first, second, ..] = heard else { return None };
     Some(match heard.iter().find(|told| told.is_held) {
@@ -204,7 +205,8 @@ fn swap(heard: &[&Told]) -> Option<Action> {
     })
 }
 
-/// The ways into a token, as far as they have come: bold from the node's own last token and from the first that it hears.
+/// Draws the arrows into a node's next value, up to their current progress. The lines from its own previous
+/// value and from the first message to arrive are bold.
 fn arrows(pen: &mut Pen, grid: &Grid, input: &Input<'_>, heard: &[&Told], own: Option<&Told>) {
     let (Some(first), width) = (heard.first(), (0.11 * grid.radius).max(2.5)) else { return };
     let to = grid.at(first.name.to, first.name.nth + 1);
@@ -222,11 +224,12 @@ fn arrows(pen: &mut Pen, grid: &Grid, input: &Input<'_>, heard: &[&Told], own: O
     }
     for late in &heard[1..] {
         let (from, tip) = way(late.name.from, late);
-        // It stops short, as it was still on its way when the first arrived.
+        // The arrow stops short, because this message was still in flight when the first arrived.
         let tip = from.toward(tip, 0.75);
         if late.is_held && late.sent < input.now() {
             pen.arrow(from, tip, Style::line(late.tone(), 0.5 * width));
-            // The snail stays ahead of the first crossing, which comes sooner on a way past another row.
+            // Keep the snail before the first crossing, which comes sooner on an arrow that passes another
+            // row.
             let share = if (to.y - from.y).abs() > grid.pitch.1 { 0.17 } else { 0.4 };
             pen.figure(snail(from.toward(tip, share), (0.9 * grid.radius).max(22.0)));
         } else {
@@ -237,7 +240,8 @@ fn arrows(pen: &mut Pen, grid: &Grid, input: &Input<'_>, heard: &[&Told], own: O
     pen.arrow(from, tip, Style::line(first.tone(), width));
 }
 
-/// What a node says in a column: a disc if that opens a round, else a square. Returns it in words.
+/// Draws the value that a node broadcasts, as a disc if it opens a round and otherwise as a square. Returns
+/// its text description.
 fn token(pen: &mut Pen, grid: &Grid, input: &Input<'_>, told: &Told, opens_round: bool) -> String {
     let (trace, node, radius) = (input.trace(), told.name.from, grid.radius);
     let (at, ink) = (grid.at(node, told.name.nth), Tone::Stage(Colour::OnFill));

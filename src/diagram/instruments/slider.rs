@@ -1,11 +1,11 @@
-//! The dial that the option `slider` adds to an instrument.
+//! The slider that the option `slider` adds to an instrument to control a dial.
 
 use super::Input;
 use super::pen::Pen;
 use crate::Tone;
 use crate::shape::{Direction, Effect, Handle, Point, Style};
 
-/// Draws the dial of the option `slider` as a track at this height, if the learner may set it.
+/// Draws the dial named by the option `slider` as a horizontal slider at `y`, if the learner may adjust it.
 pub(super) fn draw(pen: &mut Pen, input: &Input<'_>, y: f64) -> Option<Handle> {
     let name = input.spec.option("slider")?;
     let dial = (input.dial)(name).filter(|dial| dial.is_movable)?;
@@ -28,7 +28,7 @@ pub(super) fn draw(pen: &mut Pen, input: &Input<'_>, y: f64) -> Option<Handle> {
     })
 }
 
-/// Refuses a `slider` that names no dial.
+/// Returns an error if the option `slider` names an unknown dial.
 pub(super) fn check(input: &Input<'_>) -> Result<(), String> {
     let unknown = input.spec.option("slider").filter(|name| (input.dial)(name).is_none());
     unknown.map_or(Ok(()), |name| Err(format!("{name:?} in `slider` is no dial; see `lightcone list`")))

@@ -1,4 +1,5 @@
-//! The instrument `stamps`: logical timestamps stacked in columns, to work out a receive or to compare two events.
+//! The `stamps` instrument. It aligns logical timestamps in columns, to show how a receive's timestamp is
+//! computed or to compare two events.
 
 use lightcone_analysis::Relation;
 use lightcone_engine::base::{EventId, NodeId};
@@ -11,14 +12,14 @@ use crate::lettered::lane_tone;
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::{Colour, Tone};
 
-/// The largest pitch of the cells, in pixels.
+/// Maximum distance between the centres of adjacent cells, in pixels.
 const MAX_CELL: f64 = 120.0;
-/// The rows that room is kept for, so that none moves when the result appears.
+/// Number of rows for which space is reserved, so that nothing moves when the result row appears.
 const ROWS: f64 = 3.0;
 
 struct Row {
     label: String,
-    /// Each number, and whether it is highlighted.
+    /// Each entry of the timestamp, and whether it is highlighted.
     cells: Vec<(u64, bool)>,
 }
 
@@ -58,7 +59,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
 }
 
 impl Table<'_> {
-    /// A node's events up to the present.
+    /// Returns a node's events up to the current time.
     fn events(&self, node: NodeId) -> impl Iterator<Item = EventId> {
         let (trace, now) = (self.input.trace(), self.input.now());
         trace.events().filter(move |&event| trace.node(event) == node && trace.at(event) <= now)
@@ -73,14 +74,15 @@ impl Table<'_> {
         }
     }
 
-    /// Adds an event's stamp, highlighted where it is above its rival's.
+    /// Adds a row with the timestamp of `event`, highlighting the entries that exceed those of `rival`.
     fn push(&mut self, label: String, event: Option<EventId>, rival: Option<EventId>) {
         let pairs = self.stamp(event).into_iter().zip(self.stamp(rival));
         let cells = pairs.map(|(own, rival)| (own, own > rival && !self.input.is_asking)).collect();
         self.rows.push(Row { label, cells });
     }
 
-    /// The working of a node's latest receive. Before the first, its clock and the message on its way.
+    /// Adds the rows that show how the timestamp of a node's latest receive is computed. Before its first
+    /// receive, shows its clock and the incoming message.
     fn receive(&mut self, receiver: NodeId) {
         let (input, trace) = (self.input, self.input.trace());
         let node = trace.shown_name(receiver);
@@ -109,7 +111,7 @@ impl Table<'_> {
         }
     }
 
-    /// The latest events of two nodes.
+    /// Adds the timestamps of two nodes' latest events, and the verdict on their causal order.
     fn compare(&mut self, nodes: [NodeId; 2]) {
         let trace = self.input.trace();
         let events = nodes.map(|node| self.events(node).last());

@@ -1,4 +1,4 @@
-//! A linear axis of true time with small lanes along it, for the instruments that carry their own lanes.
+//! A linear axis of true time with small lanes along it, for instruments that draw their own lanes.
 
 use lightcone_engine::base::{Duration, MessageId, NodeId, TrueTime};
 use lightcone_engine::sim::{MessageState, Span, SpanKind};
@@ -11,22 +11,22 @@ use crate::shape::{Anchor, Font, Point, Style};
 use crate::source::{QUEUED, lost_at};
 use crate::theme::{Colour, Tone};
 
-/// Only the newest so many messages are drawn as hairlines.
+/// Maximum number of messages drawn as thin background lines. The newest are kept.
 const MAX_HAIRLINES: usize = 400;
 
-/// Maps true time to pixels.
+/// A linear mapping from true time to x coordinates.
 pub(super) struct Timeline {
     pub(super) from: TrueTime,
     to: TrueTime,
     pub(super) now: TrueTime,
     pub(super) left: f64,
     pub(super) right: f64,
-    /// The nodes that have a lane, each with its height.
+    /// The nodes that have a lane, each with the lane's y coordinate.
     pub(super) lanes: Vec<(NodeId, f64)>,
     is_in_seconds: bool,
 }
 
-/// A message between two lanes, up to the present.
+/// A message's line between two lanes, up to the current time.
 pub(super) struct Flight {
     pub(super) from: Point,
     pub(super) to: Point,
@@ -34,7 +34,8 @@ pub(super) struct Flight {
 }
 
 impl Timeline {
-    /// A step's `window`, extended only if the run outlasts it. The Lab shows the whole run.
+    /// Creates a timeline for the lesson step's `window`, extended if the run lasts longer. In the Lab, it
+    /// covers the whole run.
     pub(super) fn new(input: &Input<'_>, (left, right): (f64, f64), lanes: Vec<(NodeId, f64)>) -> Self {
         let (now, window) = (input.now(), input.view.window.filter(|_| input.view.is_brief));
         let from = window.map_or(TrueTime::ZERO, |it| TrueTime(it.from as u64)).min(now);
@@ -42,7 +43,7 @@ impl Timeline {
         Self { from, to: now.max(from + least), now, left, right, lanes, is_in_seconds: input.is_in_seconds }
     }
 
-    /// The same with exactly the step's window. What comes later is cut off.
+    /// Restricts the timeline to exactly the lesson step's window, cutting off anything later.
     pub(super) fn fixed(self, input: &Input<'_>) -> Self {
         let Some(window) = input.view.window.filter(|_| input.view.is_brief) else { return self };
         let from = TrueTime(window.from as u64);
@@ -50,17 +51,17 @@ impl Timeline {
         Self { from, to, now: self.now.clamp(from, to), ..self }
     }
 
-    /// The pixels that a length of time takes.
+    /// Converts a duration to a width in pixels.
     pub(super) fn width(&self, length: Duration) -> f64 {
         (self.right - self.left) * length.0 as f64 / self.to.since(self.from).0 as f64
     }
 
-    /// The place of an instant; of an earlier one, the left edge.
+    /// Returns the x coordinate of a time. Times before the visible range map to the left edge.
     pub(super) fn x(&self, at: TrueTime) -> f64 {
         self.left + self.width(at.since(self.from))
     }
 
-    /// From where to where a span of time is drawn, if it is in sight.
+    /// Returns the left and right x coordinates of a time interval, or `None` if it is not visible.
     pub(super) fn extent(&self, from: TrueTime, to: Option<TrueTime>) -> Option<(f64, f64)> {
         let to = to.unwrap_or(self.now).min(self.now);
         (to >= self.from && from <= self.now).then(|| (self.x(from), self.x(to)))
@@ -70,7 +71,7 @@ impl Timeline {
         self.lanes.iter().find(|(own, _)| *own == node).map(|(_, y)| *y)
     }
 
-    /// The times at the height `y`, and the line of the present from there to `reach`.
+    /// Draws the time labels at `y`, and the current-time line from there to y coordinate `reach`.
     pub(super) fn ruler(&self, pen: &mut Pen, y: f64, reach: f64) {
         let (x, length) = (self.x(self.now), self.to.since(self.from).0 as f64);
         pen.class("ruler");
@@ -93,7 +94,7 @@ impl Timeline {
         }
     }
 
-    /// A node's name and its line, which is dotted where the node is down.
+    /// Draws a node's name and lane, which is dotted while the node is down.
     pub(super) fn lane(&self, pen: &mut Pen, name: &str, y: f64, outages: &[(f64, f64)]) {
         pen.class("lane");
         let (mut x, style) = (self.left, Style::line(Tone::Lane, 1.6));
@@ -107,7 +108,7 @@ impl Timeline {
         pen.text(Point::new(self.left - 7.0, y), &name, Font::Bold, Tone::Ink, Anchor::End);
     }
 
-    /// The messages between the lanes as hairlines.
+    /// Draws the messages between the lanes as thin, faint lines.
     pub(super) fn traffic(&self, pen: &mut Pen, input: &Input<'_>) {
         pen.class("traffic");
         let (trace, without) = (input.trace(), &input.view.without);
@@ -121,7 +122,8 @@ impl Timeline {
         }
     }
 
-    /// A message's line, if both ends have a lane and it is in sight. A lost one ends half way.
+    /// Returns a message's line, if it is visible and both its nodes have a lane. A lost message ends
+    /// halfway.
     pub(super) fn flight(&self, input: &Input<'_>, message: MessageId) -> Option<Flight> {
         let trace = input.trace();
         let (start, goal) = (self.y(trace.sender(message))?, self.y(trace.receiver(message))?);
@@ -150,24 +152,24 @@ impl Timeline {
     }
 }
 
-/// The mark of a crash or a loss: a ✕ on a red disc.
+/// Draws the marker for a crash or a lost message: a cross on a red disc.
 pub(super) fn failure(pen: &mut Pen, at: Point, radius: f64) {
     pen.class("failure");
     pen.circle(at, radius, Style::fill(Tone::Lost).edged(Tone::Panel, 1.5));
     pen.cross(at, 0.36 * radius, Style::line(Tone::Stage(Colour::OnLine), 2.2).round());
 }
 
-/// A node's pauses or outages.
+/// Returns the spans of the given kind, such as pauses or outages, that affect `node`.
 pub(super) fn spans(input: &Input<'_>, kind: SpanKind, node: NodeId) -> Vec<Span> {
     input.trace().spans().filter(|span| span.kind == kind && span.nodes.contains(&node)).collect()
 }
 
-/// The entries of an option that is a list.
+/// Splits a comma-separated option into its items. Returns an empty list if the option is not set.
 pub(super) fn list<'a>(input: &Input<'a>, option: &str) -> Vec<&'a str> {
     input.spec.option(option).map_or_else(Vec::new, |it| it.split(',').map(str::trim).collect())
 }
 
-/// The nodes that an option names.
+/// Parses an option as a list of node names.
 pub(super) fn nodes(input: &Input<'_>, option: &str) -> Result<Vec<NodeId>, String> {
     list(input, option).into_iter().map(|name| node(input, name)).collect()
 }
@@ -178,7 +180,7 @@ fn node(input: &Input<'_>, name: &str) -> Result<NodeId, String> {
     place.map(|it| NodeId(it as u16)).ok_or_else(|| say!("timeline.no-node", name, names = names.join(", ")))
 }
 
-/// The options `OPTION NODE = value`.
+/// Returns the node and value of each option of the form `OPTION NODE = value`.
 pub(super) fn by_node<'a>(input: &Input<'a>, option: &str) -> Result<Vec<(NodeId, &'a str)>, String> {
     let own = |(name, value): &'a (String, String)| {
         let id = name.strip_prefix(option)?.strip_prefix(' ')?;
@@ -187,7 +189,7 @@ pub(super) fn by_node<'a>(input: &Input<'a>, option: &str) -> Result<Vec<(NodeId
     input.spec.options.iter().filter_map(own).collect()
 }
 
-/// The length of time in an option.
+/// Parses an option's value as a duration, such as `1.5 ms`.
 pub(super) fn duration(text: &str) -> Result<Duration, String> {
     let (number, unit) = text.split_once(' ').unwrap_or_default();
     let unit = [("s", 1e9), ("ms", 1e6), ("µs", 1e3)].into_iter().find(|it| it.0 == unit);

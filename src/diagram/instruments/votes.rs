@@ -1,6 +1,7 @@
-//! The instrument `votes`: a row for each honest node with the messages that it has got, a seat for each sender.
+//! The `votes` instrument. Each honest node has a row that shows the messages sent to it, with one slot
+//! ("seat") per sender.
 //!
-//! An honest sender's seats have one colour from top to bottom, and a traitor's need not.
+//! An honest sender's slots have the same colour in every row, whereas a traitor's may differ.
 
 mod brief;
 mod paint;

@@ -1,4 +1,5 @@
-//! The instrument `waits`: a bar for each wait against its timeout, the false alarms, and the time to notice a crash.
+//! The `waits` instrument. It compares each wait for a reply with its timeout in a bar chart, and shows the
+//! false alarms and the time taken to detect a crash.
 
 mod chart;
 mod figures;
@@ -18,7 +19,7 @@ use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::Tone;
 use crate::words::rough;
 
-/// With more nodes than this their lanes are left out.
+/// Maximum number of lanes below the chart. With more nodes, all lanes are omitted.
 const MAX_LANES: usize = 4;
 
 pub(super) fn fits(trace: &Trace, _: &[NodeCard]) -> bool {
@@ -65,7 +66,7 @@ fn has_figures(input: &Input<'_>) -> bool {
     !input.is_asking && input.spec.option("figures") != Some("hidden")
 }
 
-/// The nodes that wait or are waited for, in the order of the lanes.
+/// Returns the nodes that wait or are waited for, in lane order, or none if there are more than `MAX_LANES`.
 fn lanes(input: &Input<'_>, waits: &Waits) -> Vec<NodeId> {
     let mut nodes = Vec::new();
     for node in input.nodes().into_iter().chain(NodeId::first(input.trace().nodes())) {

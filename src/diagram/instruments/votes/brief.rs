@@ -1,4 +1,5 @@
-//! Draws a column of `votes` in brief: a dot for each sender, and the tally as one tile.
+//! Draws a column of the `votes` instrument in compact form: a dot for each sender, and the tally as one
+//! tile.
 
 use lightcone_words::say;
 
@@ -11,12 +12,12 @@ use crate::stage::chip::filled;
 use crate::stage::faces;
 use crate::theme::Tone;
 
-/// The distance between two dots at most, in pixels.
+/// Maximum distance between adjacent sender dots, in pixels.
 const MAX_PITCH: f64 = 34.0;
-/// In a lower area the tile stands alone.
+/// Minimum height in pixels at which the sender dots are drawn. Below it, only the tally is shown.
 const MIN_WITH_DOTS: f64 = 36.0;
 
-/// What a node has got. The tile is pale below the quorum.
+/// Draws the votes that a node has received in one column. The tally is pale until it reaches the quorum.
 pub(super) fn draw(
     pen: &mut Pen,
     (poll, voter): (&Poll<'_>, &Voter<'_>),
@@ -61,7 +62,7 @@ pub(super) fn draw(
     }
 }
 
-/// A message with its sender's initial or mask, or a cross if it is lost.
+/// Draws a vote as its sender's initial or traitor mask, or as a cross if it was lost.
 fn dot(pen: &mut Pen, vote: &Vote, place: Rect, input: &Input<'_>) {
     let (ink, at) = (ground(pen, vote, place, true), place.middle());
     match vote.value.face {

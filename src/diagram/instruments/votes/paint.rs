@@ -1,4 +1,5 @@
-//! Draws `votes`: the traitors' faces on top, and below them a card for each honest node.
+//! Draws the `votes` instrument: the traitors' two faces (program instances) at the top, and a card for each
+//! honest node below.
 
 use lightcone_engine::sim::{Face, NodeCard};
 use lightcone_words::say;
@@ -13,21 +14,23 @@ use crate::stage::{faces, widgets};
 use crate::theme::{Colour, Tone};
 
 pub(super) const ON_FILL: Tone = Tone::Stage(Colour::OnFill);
-/// The room around and between cards, in pixels.
+/// Space around and between cards, in pixels.
 const GAP: f64 = 6.0;
-/// The height of the columns' titles, of a line of text, and of a node's card at most: on a phone, and elsewhere.
+/// Height of the column titles, in pixels. `LINE` is the height of a text line, and `MAX_CARD` the maximum
+/// card height in the phone and wide layouts.
 const TITLES: f64 = 24.0;
 pub(super) const LINE: f64 = 22.0;
 const MAX_CARD: (f64, f64) = (112.0, 160.0);
-/// The width of a seat at most, and of the columns for names and results where they stand beside the seats.
+/// Maximum width of a vote's slot, in pixels. `SIDE` is the width of the name and result columns in the wide
+/// layout.
 const MAX_SEAT: f64 = 104.0;
 const SIDE: f64 = 88.0;
-/// The least height of a seat that holds a sender, a value and a note.
+/// Minimum height of a vote's slot that holds a sender, a value and a note, in pixels.
 const LOW_SEAT: f64 = 42.0;
 
-/// Where the columns are.
+/// The horizontal layout of the vote columns.
 struct Grid {
-    /// Whether name and result stand above the seats.
+    /// Whether the phone layout is used, which puts a node's name and result above its votes.
     is_narrow: bool,
     /// The left edge and the width of each column.
     columns: Vec<(f64, f64)>,
@@ -55,15 +58,15 @@ impl Grid {
     }
 }
 
-/// Draws everything, and returns the targets.
+/// Draws the whole instrument and returns its tap targets.
 pub(super) fn all(pen: &mut Pen, poll: &Poll<'_>, input: &Input<'_>) -> Vec<Target> {
     let (grid, width, mut targets) = (Grid::new(poll, input), input.view.width - 2.0 * GAP, Vec::new());
     let band = if grid.is_narrow { 74.0 } else { 66.0 };
-    // The faces explain the seats of the first column.
+    // The traitors' cards explain the slots of the first column, so omit them if it is compact.
     let traitors = if poll.columns[0].is_brief { &[][..] } else { &poll.traitors[..] };
     let heading = if poll.columns.iter().any(|it| it.view.is_some()) { 2.0 * TITLES } else { TITLES };
     let head = (band + GAP) * traitors.len() as f64 + heading;
-    // On a phone the answers cover the foot of the picture, so the spare room goes there.
+    // On a phone, the answer buttons cover the bottom of the picture, so leave the spare space there.
     let (most, share) = if grid.is_narrow { (MAX_CARD.0, 0.0) } else { (MAX_CARD.1, 0.5) };
     let pitch = ((input.view.height - GAP - head) / poll.voters.len().max(1) as f64).min(most);
     let mut top = ((input.view.height - head - pitch * poll.voters.len() as f64) * share).max(GAP / 2.0);
@@ -75,7 +78,7 @@ pub(super) fn all(pen: &mut Pen, poll: &Poll<'_>, input: &Input<'_>) -> Vec<Targ
     top += heading;
     titles(pen, &grid, poll, Point::new(GAP + width, top));
     let row = |nth: usize| Rect::new(GAP, top + pitch * nth as f64, width, pitch - GAP);
-    // All names come before any seat, since a question marks the first text that names its node.
+    // Draw all names before any votes, because a question highlights the first text that names its node.
     let voters = || poll.voters.iter().enumerate();
     let nodes: Vec<Target> =
         voters().map(|(nth, it)| node(pen, &grid, (poll, it), row(nth), input)).collect();
@@ -84,14 +87,14 @@ pub(super) fn all(pen: &mut Pen, poll: &Poll<'_>, input: &Input<'_>) -> Vec<Targ
         let (row, above) = (row(nth), if grid.is_narrow { LINE + 4.0 } else { 10.0 });
         for (column, &(left, width)) in poll.columns.iter().zip(&grid.columns) {
             let area = Rect::new(left, row.y + above, width, row.height - above - LINE - 2.0);
-            // Reports go to one node, and the others wait for none.
+            // Reports go to only one node, so draw no empty slots for the others.
             if column.is_any && column.to(voter.card.node).next().is_none() {
                 continue;
             }
             if column.is_brief {
                 brief::draw(pen, (poll, voter), column, area, input);
             } else {
-                // A low seat takes the line of the tally that it does not have.
+                // Without a tally, a short slot can extend into the tally's line.
                 let least =
                     if column.tally(voter).is_none() { LOW_SEAT.min(area.height + LINE) } else { 0.0 };
                 let area = Rect { height: area.height.max(least), ..area };
@@ -102,7 +105,8 @@ pub(super) fn all(pen: &mut Pen, poll: &Poll<'_>, input: &Input<'_>) -> Vec<Targ
     targets
 }
 
-/// The titles of the columns, below a bar for each view. `corner` is the top right of the first node's card.
+/// Draws the column titles, grouped under a bar for each protocol view. `corner` is the top-right corner of
+/// the first node's card.
 fn titles(pen: &mut Pen, grid: &Grid, poll: &Poll<'_>, corner: Point) {
     pen.class("votes-title");
     let (font, y) = (if grid.is_narrow { Font::Bold } else { Font::Title }, corner.y - TITLES / 2.0);
@@ -131,7 +135,7 @@ fn titles(pen: &mut Pen, grid: &Grid, poll: &Poll<'_>, corner: Point) {
     }
 }
 
-/// A traitor's card: what each face says in a column, and to whom.
+/// Draws a traitor's card, showing what each of its two program instances sends in `column`, and to whom.
 fn traitor(
     pen: &mut Pen,
     grid: &Grid,
@@ -168,7 +172,7 @@ fn traitor(
     Target { action: Action::Node(card.node), name: spoken, area }
 }
 
-/// A face with its messages. Returns the same in words.
+/// Draws one of a traitor's two program instances with the messages it sent, and returns a text description.
 fn face(pen: &mut Pen, face: Face, said: &[&Vote], area: Rect, input: &Input<'_>) -> String {
     let ((paint, ink), middle) = (faces::paints(face), area.middle().y);
     pen.rect(area, 9.0, Style::fill(paint).edged(Tone::Lane, 1.0));
@@ -193,7 +197,8 @@ fn face(pen: &mut Pen, face: Face, said: &[&Vote], area: Rect, input: &Input<'_>
     spoken
 }
 
-/// An honest node's card with its name and its result, which is red once an assertion has failed or results conflict.
+/// Draws an honest node's card with its name and result. The card is outlined in red if an assertion has
+/// failed or the results conflict.
 fn node(
     pen: &mut Pen,
     grid: &Grid,
@@ -226,7 +231,7 @@ fn node(
         };
         let has_failed =
             input.source.broken.iter().any(|it| it.is_failure() && it.event.index() < input.trace().len());
-        // An open goal has no marks yet, though its run has halted.
+        // While a goal step is unsolved, no violations are marked, even if the run has halted.
         let has_halted = input.engine.is_some_and(|engine| engine.halt().is_some());
         let mut results = poll.voters.iter().filter_map(|other| other.result);
         let has_rival = results.any(|other| !other.text.is_empty() && other.text != result.text);
@@ -247,7 +252,7 @@ fn node(
     Target { action: Action::Node(card.node), name, area: Rect::new(area.x, area.y, width, height) }
 }
 
-/// A node's seats in a column, with its tally below them.
+/// Draws a node's vote slots in one column, with the tally below them.
 fn seats(
     pen: &mut Pen,
     (poll, voter): (&Poll<'_>, &Voter<'_>),
@@ -295,7 +300,8 @@ fn seats(
     }
 }
 
-/// A message's box: pale unless it counts, and hollow until it has arrived. Returns the tone for its text.
+/// Draws a vote's box: hollow until it arrives, and pale if it is not counted. Returns the colour for its
+/// text.
 pub(super) fn ground(pen: &mut Pen, vote: &Vote, seat: Rect, is_counted: bool) -> Tone {
     let tone = vote.tone();
     match (vote.arrival.is_some(), is_counted) {
@@ -314,7 +320,7 @@ pub(super) fn ground(pen: &mut Pen, vote: &Vote, seat: Rect, is_counted: bool) -
     }
 }
 
-/// A message on its seat: its sender on a band, and its value.
+/// Draws a vote in its slot, with the sender's name above its value.
 fn vote(pen: &mut Pen, vote: &Vote, seat: Rect, is_counted: bool, input: &Input<'_>) {
     let share = if vote.note.is_some() && seat.height <= LOW_SEAT { 0.33 } else { 0.4 };
     let (ink, head) = (ground(pen, vote, seat, is_counted), (share * seat.height).min(20.0));
@@ -329,7 +335,7 @@ fn vote(pen: &mut Pen, vote: &Vote, seat: Rect, is_counted: bool, input: &Input<
             6.0,
             Style::fill(paint).edged(Tone::Ink, 1.0),
         );
-        // Where both do not fit, the mask stands for the name.
+        // If only one fits, show the mask instead of the name.
         let has_name = Font::Small.width(name) + head <= room;
         let x = if has_name { at.x - Font::Small.width(name) / 2.0 - 1.0 } else { at.x };
         pen.figure(faces::mask(face, Point::new(x, at.y - 0.5), head - 3.0));
@@ -366,7 +372,7 @@ pub(super) const fn vacant() -> Style {
     Style::line(Tone::Lane, 1.0).dashed(&[2.0, 3.0])
 }
 
-/// A value in the largest font that its box has room for.
+/// Returns the largest font in which `text` fits the given box, and the text truncated to `width`.
 pub(super) fn fitted(text: &str, width: f64, height: f64) -> (Font, String) {
     let fits = |font: &Font| font.width(text) + 6.0 <= width && font.size() * 1.7 <= height;
     let font = [Font::Large, Font::Value].into_iter().find(fits).unwrap_or(Font::Bold);

@@ -9,67 +9,68 @@ use crate::stage::faces;
 use crate::theme::Tone;
 
 const MAX_COLUMNS: usize = 4;
-/// How many of a kind's latest messages are read, each by a call of its program.
+/// Maximum number of recent messages of each kind to decode. Decoding each one calls its program.
 const MAX_READ: usize = 200;
-/// The field of a message that numbers its round.
+/// The name of the message field that holds the view (round) number.
 const VIEW: &str = "view";
-/// How a chip writes `None`.
+/// The text that represents `None` in a message's label.
 const NONE: &str = "–";
 
-/// All that is shown.
+/// All data shown by the `votes` instrument.
 pub(super) struct Poll<'a> {
     pub(super) columns: Vec<Column>,
-    /// Every node, in the order of the seats.
+    /// Every visible node, in the order of the per-sender vote slots.
     pub(super) seats: Vec<NodeId>,
     pub(super) voters: Vec<Voter<'a>>,
     pub(super) traitors: Vec<&'a NodeCard>,
-    /// The label of the row with the result.
+    /// The label of the card row that holds each node's result, if any.
     pub(super) result: Option<&'a str>,
 }
 
-/// An honest node.
+/// An honest node, with its result and quorum size.
 pub(super) struct Voter<'a> {
     pub(super) card: &'a NodeCard,
     pub(super) result: Option<&'a Item>,
-    /// The kind and the view of the message that brought the result, in words, as far as its seat does not show them.
+    /// Text that names the kind and view of the message that produced the node's result, unless the vote
+    /// columns already show them.
     pub(super) basis: Vec<String>,
     pub(super) quorum: Option<usize>,
 }
 
-/// The messages of one kind and view.
+/// A column of the vote table: the messages of one kind in one protocol view.
 pub(super) struct Column {
     pub(super) title: String,
     pub(super) kind: String,
     pub(super) view: Option<u64>,
-    /// Whether its seats shrink to dots above the tally.
+    /// Whether the votes are drawn as small dots above the tally.
     pub(super) is_brief: bool,
-    /// Whether a node gets only one such message, as with a proposal. It is drawn without a count.
+    /// Whether each node receives only one such message, as with a proposal. No tally is drawn then.
     pub(super) is_single: bool,
-    /// Whether they count whatever they say.
+    /// Whether the votes count towards the quorum regardless of their value.
     pub(super) is_any: bool,
-    /// The latest on each link.
+    /// The latest matching message on each link.
     pub(super) votes: Vec<Vote>,
 }
 
 pub(super) struct Vote {
     pub(super) message: MessageId,
     pub(super) name: MessageRef,
-    /// What it is for, with its colour and the face that sent it.
+    /// The value voted for, with its colour and, for a traitor, the program instance that sent it.
     pub(super) value: Item,
-    /// The field that the option `note` names, with its value.
+    /// The name and value of the message field selected by the option `note`, if any.
     pub(super) note: Option<String>,
     pub(super) is_lost: bool,
     pub(super) arrival: Option<EventId>,
 }
 
-/// How far a node is from its quorum.
+/// A node's vote count, compared with its quorum.
 pub(super) struct Tally {
     pub(super) text: String,
-    /// The count alone.
+    /// The text of the vote count, without the quorum status.
     pub(super) has: String,
     pub(super) tone: Tone,
     pub(super) is_reached: bool,
-    /// The messages that count.
+    /// The messages included in the count.
     pub(super) counted: Vec<MessageId>,
 }
 
@@ -115,12 +116,12 @@ impl<'a> Poll<'a> {
     }
 }
 
-/// The items of an option.
+/// Returns the items of a comma-separated option.
 fn listed<'a>(input: &Input<'a>, option: &'static str) -> impl Iterator<Item = &'a str> + use<'a> {
     input.spec.option(option).into_iter().flat_map(|list| list.split(',')).map(str::trim)
 }
 
-/// See [`Voter::basis`]. It is the message on whose arrival the node last announced its result.
+/// Describes the message whose arrival made the node last announce its result; see [`Voter::basis`].
 fn basis(input: &Input<'_>, node: NodeId, result: &Item, columns: &[Column]) -> Option<Vec<String>> {
     let trace = input.trace();
     let mut events = std::iter::successors(trace.last_of(node), |&event| trace.previous(event));
@@ -139,14 +140,15 @@ fn basis(input: &Input<'_>, node: NodeId, result: &Item, columns: &[Column]) -> 
 }
 
 impl Voter<'_> {
-    /// A text about its result, followed by the basis.
+    /// Appends to `text` the description of the message that produced the node's result.
     pub(super) fn with_basis(&self, text: &str) -> String {
         [&[text.to_owned()], &self.basis[..]].concat().join(" ")
     }
 }
 
 impl Column {
-    /// `field` is a kind, perhaps with the number of a view.
+    /// Reads one column's votes from the trace. `field` is a message kind, optionally followed by a view
+    /// number.
     fn read(input: &Input<'_>, engine: &Engine, field: &str, title: Option<&str>) -> Self {
         let numbered =
             field.rsplit_once(' ').and_then(|(kind, view)| Some((kind, Some(view.parse::<u64>().ok()?))));
@@ -186,20 +188,22 @@ impl Column {
         }
     }
 
-    /// Those to a node.
+    /// Returns the votes sent to `node`.
     pub(super) fn to(&self, node: NodeId) -> impl Iterator<Item = &Vote> {
         self.votes.iter().filter(move |vote| vote.name.to == node)
     }
 
-    /// Those of a face to honest nodes.
+    /// Returns the votes that one of a traitor's two program instances sent to other nodes.
     pub(super) fn of_face(&self, traitor: NodeId, face: Face) -> impl Iterator<Item = &Vote> {
         self.votes
             .iter()
             .filter(move |it| it.name.from == traitor && it.name.to != traitor && it.value.face == Some(face))
     }
 
-    /// It counts the value with most votes, and among equals the node's own; where any value counts, the first to arrive.
-    /// `None` before one has arrived.
+    /// Counts the votes that a node has received, or returns `None` if there are none to count.
+    ///
+    /// Only the most frequent value counts, with ties going to the node's own vote. If any value may count,
+    /// the first votes to arrive are counted.
     pub(super) fn tally(&self, voter: &Voter<'_>) -> Option<Tally> {
         let mut counted: Vec<&Vote> =
             self.to(voter.card.node).filter(|vote| vote.arrival.is_some() && !self.is_single).collect();
@@ -242,7 +246,7 @@ impl Vote {
         number.map_or(Tone::Concurrent, Tone::conversation)
     }
 
-    /// The sender's name, and for a traitor its face.
+    /// Returns the sender's name, including the program instance for a traitor.
     pub(super) fn sender(&self, input: &Input<'_>) -> String {
         let node = input.trace().shown_name(self.name.from);
         self.value
@@ -250,7 +254,7 @@ impl Vote {
             .map_or_else(|| node.to_owned(), |face| say!("votes.of-face", node, face = faces::name(face)))
     }
 
-    /// Words about it, and that it is lost or under way.
+    /// Adds "lost" or "in flight" to the description `vote` if the message has not arrived.
     pub(super) fn with_fate(&self, vote: String) -> String {
         match (self.is_lost, self.arrival) {
             (true, _) => say!("votes.lost", vote),
@@ -260,7 +264,8 @@ impl Vote {
     }
 }
 
-/// What some fields are about: their first name, such as `Oslo` in `(0, Oslo) 1`, or else their first word.
+/// Extracts the key value from a message's formatted fields: the first capitalised word, such as `Oslo` in
+/// `(0, Oslo) 1`, or else the first word.
 fn gist(fields: &str) -> &str {
     let mut words = fields.split([' ', ',', '(', ')', '[', ']', '"']).filter(|word| !word.is_empty());
     match words.clone().find(|word| word.starts_with(char::is_uppercase)).or_else(|| words.next()) {

@@ -1,4 +1,4 @@
-//! The bars, and the line or the curves of their timeouts.
+//! Draws a bar for each wait, with a line for a fixed timeout or curves for varying timeouts.
 
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_words::say;
@@ -12,13 +12,13 @@ use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::{Colour, Tone};
 use crate::words::rough;
 
-/// How far the vertical axis reaches beyond the longest answered wait or timeout, as a factor.
+/// Factor by which the vertical axis exceeds the longest answered wait or timeout.
 const HEADROOM: f64 = 1.15;
 const MAX_BAR: f64 = 30.0;
-/// Only the newest so many waits get a bar.
+/// Maximum number of waits drawn as bars. The newest are kept.
 const MAX_BARS: usize = 400;
 
-/// The layout of the bars.
+/// The layout of the bar chart of waiting times.
 pub(super) struct Chart<'a> {
     pub(super) input: &'a Input<'a>,
     pub(super) settings: &'a Settings<'a>,
@@ -26,11 +26,11 @@ pub(super) struct Chart<'a> {
     pub(super) time: &'a Timeline,
     pub(super) top: f64,
     pub(super) bottom: f64,
-    /// The wait at the top, in nanoseconds.
+    /// The duration at the top of the vertical axis, in nanoseconds.
     reach: f64,
-    /// The timeout, if all waits have the same.
+    /// The common timeout, if all waits have the same one.
     pub(super) line: Option<Duration>,
-    /// The waits in sight, each with the middle of its bar.
+    /// The visible waits, each with the x coordinate of its bar's centre.
     bars: Vec<(&'a Wait, f64)>,
     bar_width: f64,
 }
@@ -49,7 +49,7 @@ impl<'a> Chart<'a> {
         let line = line.filter(|_| waits.all.iter().all(|wait| wait.timeout == line));
         let needs = |wait: &Wait| match wait.state {
             State::Answered | State::UnderWay => wait.timeout.max(Some(wait.length)),
-            // A timeout that doubles for a dead node would flatten all other bars.
+            // A timeout that keeps doubling for a crashed node would flatten all other bars.
             State::Endless if waits.crash.is_some_and(|it| it.asked.is_some_and(|at| at < wait.from)) => None,
             State::Endless | State::Unanswered => wait.timeout,
         };
@@ -57,7 +57,7 @@ impl<'a> Chart<'a> {
         let reach = (HEADROOM * longest.0.max(1_000) as f64).max(settings.top.map_or(0.0, |it| it.0 as f64));
         let bar_width =
             (0.72 * (time.x(time.now) - time.left) / shown.len().max(1) as f64).clamp(1.0, MAX_BAR);
-        // Requests of one instant stand side by side.
+        // Spread simultaneous requests so that their bars are side by side.
         let mut bars: Vec<_> = shown.iter().map(|wait| (wait, time.x(wait.from))).collect();
         let (pitch, mut edge) = (1.08 * bar_width, time.left + bar_width / 2.0);
         for (_, x) in &mut bars {
@@ -72,7 +72,7 @@ impl<'a> Chart<'a> {
         Self { input, settings, waits, time, top, bottom, reach, line, bars, bar_width }
     }
 
-    /// The height of a wait, at most the top.
+    /// Returns the y coordinate of a duration, clamped to the top of the chart.
     pub(super) fn y(&self, length: Duration) -> f64 {
         self.bottom - (self.bottom - self.top) * (length.0 as f64 / self.reach).min(1.0)
     }
@@ -102,7 +102,7 @@ impl<'a> Chart<'a> {
         handle
     }
 
-    /// Whether this is the first wait that the crash left without an answer.
+    /// Returns whether `wait` is the first wait that the crash left unanswered.
     fn is_dead(&self, wait: &Wait) -> bool {
         self.waits.crash.is_some_and(|it| (it.node, it.asked) == (wait.of, Some(wait.from)))
     }
@@ -128,12 +128,13 @@ impl<'a> Chart<'a> {
         match self.waits.pairs.iter().rev().position(|pair| *pair == wait).unwrap_or(0) {
             0 => Tone::Panel,
             1 => Tone::Stage(Colour::NeutralFill),
-            // Neither violet, which is the timeout's, nor a shade of red.
+            // Avoid red shades, and violet, which is used for the timeout.
             place => Tone::conversation([4, 3, 2, 6, 0][(place - 2) % 5]).filling(),
         }
     }
 
-    /// The node that tells a pair from the others.
+    /// Returns the legend label of a pair of waiting and awaited nodes, naming only one node if that is
+    /// unambiguous.
     fn name(&self, (by, of): (NodeId, NodeId)) -> String {
         let trace = self.input.trace();
         match self.waits.pairs.iter().filter(|pair| pair.0 == by).count() {
@@ -208,7 +209,7 @@ impl<'a> Chart<'a> {
         }
     }
 
-    /// Says why the first overdue bar without an answer has no end.
+    /// Labels the first overdue bar that will never get a reply with the reason.
     fn name_endless(&self, pen: &mut Pen) {
         let is_it =
             |wait: &Wait| wait.state == State::Endless && (wait.is_overdue() || wait.timeout.is_none());
@@ -238,7 +239,7 @@ impl<'a> Chart<'a> {
         let shown = rough(timeout);
         let text = if self.input.is_narrow() { shown.clone() } else { say!("waits.line", time = shown) };
         let at = Point::new(left - 8.0 - Font::Value.width(&text) / 2.0 - 14.0, y);
-        // Programs declare whole microseconds.
+        // Programs declare their timeouts in whole microseconds.
         let is_set = |value: i64| value.unsigned_abs() / 1_000 == timeout.0 / 1_000;
         let Some((name, dial)) =
             self.settings.dial.as_ref().filter(|it| it.1.is_movable && is_set(it.1.value))
@@ -275,7 +276,7 @@ impl<'a> Chart<'a> {
             for &at in &points {
                 pen.circle(at, if is_narrow { 2.5 } else { 4.5 }, Style::fill(Tone::Accent));
             }
-            // Above the highest point that no bar passes, a label covers neither the curve nor a bar.
+            // A label above the highest point that no bar exceeds covers neither the curve nor a bar.
             let clear = own.filter(|(wait, _)| !wait.is_overdue());
             let highest = clear.filter_map(|&(wait, x)| Some((wait.timeout?, x))).max_by_key(|it| it.0);
             let at = highest.map(|(timeout, x)| Point::new(x, self.y(timeout))).or(points.first().copied());

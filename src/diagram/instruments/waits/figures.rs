@@ -1,4 +1,5 @@
-//! The verdict on a timeout: the two large figures, and the zones in which a fixed one would meet each aim.
+//! Evaluates a timeout. Draws the two headline metrics, and the ranges in which a fixed timeout would avoid
+//! false alarms or detect a crash in time.
 
 use lightcone_engine::base::Duration;
 use lightcone_words::say;
@@ -13,7 +14,7 @@ use crate::words::rough;
 
 const GOOD: Tone = Tone::Stage(Colour::Green);
 
-/// The count of false alarms, and the time to notice the first crash.
+/// Draws the number of false alarms and the time taken to detect the first crash.
 pub(super) fn head(pen: &mut Pen, chart: &Chart<'_>) {
     let (count, width, is_narrow) =
         (chart.waits.false_alarms(), chart.input.view.width, chart.input.is_narrow());
@@ -52,7 +53,7 @@ fn figure(pen: &mut Pen, chart: &Chart<'_>, x: f64, [value, name, remark]: [&str
     if chart.input.view.width < 860.0 {
         pen.text(Point::new(x, 20.0), value, Font::Huge, tone, Anchor::Start);
         pen.text(Point::new(x, 46.0), &Font::Bold.cut(name, room), Font::Bold, Tone::Ink, Anchor::Start);
-        // Beside the number, a cross would read as "times".
+        // Next to the number, a cross would be read as a multiplication sign.
         let beside = Font::Bold.width(name).min(room - 20.0) + 6.0;
         let mark: String = remark.chars().take_while(|it| ['✓', '✕'].contains(it)).collect();
         pen.text(Point::new(x + beside, 46.0), &mark, Font::Bold, tone, Anchor::Start);
@@ -71,13 +72,14 @@ fn figure(pen: &mut Pen, chart: &Chart<'_>, x: f64, [value, name, remark]: [&str
     }
 }
 
-/// With a goal and one timeout for all: the timeouts above every answered wait, and those that meet the goal.
+/// Shades two ranges of timeouts: those longer than every answered wait, and those that detect the crash
+/// within the goal. Requires a goal and a single common timeout.
 pub(super) fn zones(pen: &mut Pen, chart: &Chart<'_>) {
     let Some(goal) = chart.settings.goal.filter(|_| chart.line.is_some()) else { return };
     let alive = chart.waits.all.iter().filter(|wait| matches!(wait.state, State::Answered | State::UnderWay));
     let Some(safe) = alive.map(|wait| wait.length).max() else { return };
     let fast = chart.waits.crash.and_then(|it| Some((it.at + goal).since(it.asked?)));
-    // Zones that overlap show where to drag, so they wait until the timeout is there.
+    // Overlapping zones would reveal the solution, so hide them until the timeout lies in both.
     if fast.is_some_and(|fast| safe < fast) && !(Some(safe) < chart.line && chart.line <= fast) {
         return;
     }
@@ -111,7 +113,7 @@ fn zone(pen: &mut Pen, chart: &Chart<'_>, (top, bottom): (f64, f64), [name, rema
     let (left, right) = (chart.time.left, chart.input.view.width - 8.0);
     pen.rect(Rect::new(left, top, right - left, bottom - top), 6.0, Style::fill(GOOD.filling()).faint(0.28));
     if chart.input.is_narrow() {
-        // The lower zone is behind the bars, so its name stands below them.
+        // The lower zone is behind the bars, so its label goes below them.
         let y = if bottom < chart.bottom { top + 10.0 } else { bottom + 10.0 };
         pen.text(Point::new(left + 4.0, y), name, Font::Bold, GOOD, Anchor::Start);
     } else {

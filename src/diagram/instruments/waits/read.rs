@@ -1,4 +1,5 @@
-//! Reads the instrument's settings, and the waits with their answers and timeouts from the trace.
+//! Parses the settings of the `waits` instrument, and extracts the waits with their replies and timeouts from
+//! the trace.
 
 use std::collections::BTreeMap;
 
@@ -7,23 +8,23 @@ use lightcone_engine::sim::{EventKind, MessageState, Span, SpanKind, Trace};
 
 use crate::instruments::{DialState, Input, timeline};
 
-/// The note by which a program declares a timeout in microseconds. At a send it is that of the request, and at a receive
-/// that of the next such message.
+/// The name of the trace note with which a program declares a timeout in microseconds. At a send it applies
+/// to that request; at a receive, to the next message of the same kind.
 pub(super) const DECLARED: &str = "timeout-us";
 
-/// The options of the instrument.
+/// The parsed options of the `waits` instrument.
 pub(super) struct Settings<'a> {
     by: Vec<NodeId>,
     of: Vec<NodeId>,
     answers: Vec<&'a str>,
-    /// The timeout of requests whose program declares none: of single nodes, and of all others.
+    /// Per-node timeouts for requests whose program declares none. `timeout` applies to all other nodes.
     own: Vec<(NodeId, Duration)>,
     pub(super) timeout: Option<Duration>,
-    /// The dial that sets that timeout.
+    /// The name and state of the dial that sets the default timeout, if any.
     pub(super) dial: Option<(&'a str, DialState)>,
-    /// How soon a crash is to be noticed.
+    /// The time within which a crash should be detected, if the lesson sets a goal.
     pub(super) goal: Option<Duration>,
-    /// The least reach of the vertical axis.
+    /// A duration that the vertical axis must reach, if specified.
     pub(super) top: Option<Duration>,
 }
 
@@ -52,24 +53,24 @@ impl<'a> Settings<'a> {
     }
 }
 
-/// Where a wait stands at the present.
+/// The current status of a wait for a reply.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum State {
     Answered,
-    /// The answer is in flight, or the request to a node that is up.
+    /// The reply is in flight, or the request is in flight to a running node.
     UnderWay,
-    /// Nothing is in flight, but an answer may still be sent.
+    /// No reply is on its way, but one may still be sent.
     Unanswered,
-    /// The request or the answer is lost, or the other node has crashed.
+    /// No reply will come: the request or reply was lost, or the other node crashed.
     Endless,
 }
 
-/// A wait for an answer, or for the next heartbeat.
+/// A wait for a reply or for the next heartbeat.
 pub(super) struct Wait {
     pub(super) by: NodeId,
     pub(super) of: NodeId,
     pub(super) from: TrueTime,
-    /// Up to the answer, or else to the present.
+    /// The duration of the wait, up to the reply or else up to the current time.
     pub(super) length: Duration,
     pub(super) timeout: Option<Duration>,
     pub(super) state: State,
@@ -85,14 +86,15 @@ impl Wait {
     }
 }
 
-/// The first crash of a node that is waited for.
+/// The first crash of a node that another node waits for.
 #[derive(Clone, Copy)]
 pub(super) struct Crash {
     pub(super) node: NodeId,
     pub(super) at: TrueTime,
-    /// When the first wait began that the crash left without an answer.
+    /// The start of the first wait that the crash left unanswered, if any.
     pub(super) asked: Option<TrueTime>,
-    /// When the first timeout of such a wait ran out, or the crash itself if that was earlier.
+    /// The time at which the crash was detected, if it was. This is when the first unanswered wait timed out,
+    /// but no earlier than the crash.
     pub(super) noticed: Option<TrueTime>,
 }
 
@@ -102,10 +104,10 @@ impl Crash {
     }
 }
 
-/// All waits up to the present, in the order in which they began.
+/// All waits for replies or heartbeats up to the current time, ordered by start time.
 pub(super) struct Waits {
     pub(super) all: Vec<Wait>,
-    /// Who waits for whom.
+    /// The distinct `(waiting node, awaited node)` pairs.
     pub(super) pairs: Vec<(NodeId, NodeId)>,
     pub(super) crash: Option<Crash>,
 }
@@ -140,7 +142,8 @@ impl Waits {
     }
 }
 
-/// The events at which a wait begins, with its timeout. A resent request with the same label has no wait of its own.
+/// Returns the events at which a wait begins, each with its timeout. A retry with the same number does not
+/// begin a new wait.
 fn beginnings(input: &Input<'_>, settings: &Settings<'_>) -> BTreeMap<EventId, Option<Duration>> {
     let trace = input.trace();
     let mut begun = BTreeMap::new();
@@ -170,7 +173,8 @@ fn beginnings(input: &Input<'_>, settings: &Settings<'_>) -> BTreeMap<EventId, O
     begun
 }
 
-/// The answer to each request: what its receiver sent back on receiving it, or else a later reply with its number.
+/// Maps each request to its reply: the message that the receiver sent back while handling it, or else a later
+/// reply with the same number.
 fn answers(
     trace: &Trace,
     settings: &Settings<'_>,
@@ -218,7 +222,7 @@ fn of_request(
     (state, None)
 }
 
-/// The wait from the arrival of a heartbeat to that of the next.
+/// Returns the status and end time of the wait from one heartbeat's arrival to the next.
 fn of_gap(trace: &Trace, outages: &[Span], event: EventId, beat: MessageId) -> (State, Option<TrueTime>) {
     let (from, to, word) = (trace.sender(beat), trace.receiver(beat), trace.label_word(event));
     let is_beat = |other: EventId, kind| {
@@ -244,7 +248,7 @@ fn of_gap(trace: &Trace, outages: &[Span], event: EventId, beat: MessageId) -> (
 fn crash(outage: &Span, all: &[Wait]) -> Crash {
     let is_own = |wait: &&Wait| outage.nodes.contains(&wait.of) && outage.to.is_none_or(|to| wait.from < to);
     let own: Vec<&Wait> = all.iter().filter(is_own).collect();
-    // An answer ends the suspicion that earlier waits raised.
+    // A reply clears the suspicion raised by earlier waits.
     let first = own.iter().rposition(|wait| wait.state == State::Answered).map_or(0, |last| last + 1);
     let open = || own[first..].iter().filter(|wait| wait.state != State::UnderWay);
     let due = open().filter(|wait| wait.is_overdue()).filter_map(|wait| Some(wait.from + wait.timeout?));
