@@ -1,6 +1,8 @@
-//! The interpreter on this thread: an instance of the judge's module, which its worker hands over.
+//! Runs the interpreter on the current thread, using an instance of the WebAssembly module that the judge
+//! worker provides.
 //!
-//! Reading a text has no step budget. So a text is refused here until the worker has read it within its time limit.
+//! Compiling a program has no step budget, so it could freeze the page. A program is therefore only
+//! *admitted* to run here after the worker has compiled it within its time limit.
 
 use std::cell::{Cell, RefCell};
 
@@ -12,7 +14,7 @@ use wasm_bindgen_futures::JsFuture;
 use crate::kit::judge;
 use crate::kit::words::say;
 
-/// What `src/workers/judge.rs` exports.
+/// The WebAssembly exports of `src/workers/judge.rs`.
 #[derive(Clone)]
 struct Exports {
     memory: WebAssembly::Memory,
@@ -24,50 +26,54 @@ struct Exports {
 thread_local! {
     static MODULE: RefCell<JsValue> = const { RefCell::new(JsValue::UNDEFINED) };
     static EXPORTS: RefCell<Option<Exports>> = const { RefCell::new(None) };
-    /// The texts that the worker has read.
+    /// The programs that the worker has compiled in time, and that may therefore run on this thread.
     static ADMITTED: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
-    /// The last text that the worker has read while the learner was typing. Most of those never run.
+    /// The last program that the worker compiled speculatively while the learner was typing. Only one is
+    /// stored, because most never run.
     static READ_AHEAD: RefCell<Option<String>> = const { RefCell::new(None) };
-    /// The admitted text that the instance holds, so that the calls of a run need not copy it.
+    /// The program currently loaded in the interpreter instance, so that each call need not copy its source.
     static HELD: RefCell<Option<String>> = const { RefCell::new(None) };
-    /// The texts that were asked about without being admitted.
+    /// The programs that a caller tried to run before the worker had checked them.
     static REFUSED: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
-    /// The last text that could not be admitted, and why.
+    /// The source of the last program that failed to load or run, and the error message.
     static FAILED: RefCell<Option<(String, String)>> = const { RefCell::new(None) };
-    /// Whether this thread is a worker, which the page can end.
+    /// Whether programs may run without a prior check. This is true in a worker, which the page can
+    /// terminate.
     static ADMITS_ALL: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Connects the sandbox's runs with this module. Nothing is loaded yet.
+/// Registers this module as the sandbox's interpreter, without loading anything.
 pub fn install() {
     sandbox::install(answer);
 }
 
-/// Whether a text can run now.
+/// Returns whether the interpreter is loaded and the program `text` is cleared to run on this thread.
 pub fn is_admitted(text: &str) -> bool {
     EXPORTS.with_borrow(Option::is_some)
         && (ADMITS_ALL.get() || ADMITTED.with_borrow(|all| all.iter().rev().any(|known| known == text)))
 }
 
-/// Why a text could not be admitted, if that was the last failure.
+/// Returns the most recent error, if it was for the program `text`.
 pub fn failure(text: &str) -> Option<String> {
     FAILED.with_borrow(|failed| failed.as_ref().filter(|it| it.0 == text).map(|it| it.1.clone()))
 }
 
-/// Lets [`admit`] try again.
+/// Clears the most recent error, so that [`admit`] tries that program again.
 pub fn forget_failure() {
     FAILED.take();
 }
 
-/// Has the worker read a text, and loads the interpreter if it is not there. The text may have mistakes.
+/// Clears the program `text` to run on this thread, by compiling it in the worker first. Loads the
+/// interpreter if necessary. Compile errors in the program do not make this fail.
 ///
 /// # Errors
-/// Why the text cannot run, in a sentence without its end.
+///
+/// Returns the reason why the program cannot run, as a sentence without a full stop.
 pub async fn admit(text: &str) -> Result<(), String> {
     if is_admitted(text) {
         return Ok(());
     }
-    // It may be reading this very text.
+    // The worker may already be compiling this program.
     judge::when_free().await;
     if !is_read(text) {
         read(text).await?;
@@ -78,7 +84,7 @@ pub async fn admit(text: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// Has the worker read a text that may soon be run, so that [`admit`] need not wait for it.
+/// Compiles a program in the worker ahead of time, so that a later [`admit`] need not wait.
 pub async fn read_ahead(text: &str) {
     if !is_read(text) && read(text).await.is_ok() {
         READ_AHEAD.set(Some(text.to_owned()));
@@ -101,10 +107,11 @@ async fn read(text: &str) -> Result<(), String> {
     loaded.inspect_err(|why| FAILED.set(Some((text.to_owned(), why.clone()))))
 }
 
-/// Repeats `attempt` until every text that it runs is admitted.
+/// Calls `attempt`, loads any programs that it could not run yet, and retries until there are none.
 ///
 /// # Errors
-/// As [`admit`].
+///
+/// Returns any error from [`admit`].
 pub async fn admitting<T>(mut attempt: impl FnMut() -> T) -> Result<T, String> {
     loop {
         REFUSED.take();
@@ -119,16 +126,17 @@ pub async fn admitting<T>(mut attempt: impl FnMut() -> T) -> Result<T, String> {
     }
 }
 
-/// The judge's compiled module, for a worker; `undefined` until a text is admitted.
+/// Returns the judge's compiled WebAssembly module, to pass to a worker. It is `undefined` until the first
+/// program is loaded.
 pub fn module() -> JsValue {
     MODULE.with_borrow(Clone::clone)
 }
 
-/// Makes the interpreter of a worker from the page's [`module`].
+/// Sets up the interpreter inside a worker, from the page's compiled [`module`].
 pub async fn adopt(module: JsValue) {
     install();
     ADMITS_ALL.set(true);
-    // Without it a run ends at once, and says so.
+    // If this fails, each run stops immediately and reports the problem.
     let _ = instantiate(module).await;
 }
 
@@ -143,7 +151,7 @@ async fn instantiate(module: JsValue) -> Result<(), String> {
 
 async fn exports(module: &WebAssembly::Module) -> Result<Exports, JsValue> {
     let get = |of: &JsValue, name: &str| Reflect::get(of, &name.into());
-    // The imports serve the worker's message loop, which is never started here. Any function will do.
+    // Only the worker's message loop uses the imports, and it never starts here, so any function will do.
     let (imports, stubs, stub) = (Object::new(), Object::new(), get(&js_sys::global(), "isNaN")?);
     for import in WebAssembly::Module::imports(module) {
         Reflect::set(&imports, &get(&import, "module")?, &stubs)?;
@@ -158,7 +166,8 @@ async fn exports(module: &WebAssembly::Module) -> Result<Exports, JsValue> {
     })
 }
 
-/// An empty answer ends the run.
+/// Sends an encoded request to the program `text` and returns the encoded reply. On failure the reply is
+/// empty, which ends the run.
 fn answer(text: &str, asked: &[u8]) -> Vec<u8> {
     let is_held = HELD.with_borrow(|held| held.as_deref().is_some_and(|held| is_same(held, text)));
     let Some(exports) = EXPORTS.with_borrow(Clone::clone).filter(|_| is_held || is_admitted(text)) else {
@@ -167,7 +176,7 @@ fn answer(text: &str, asked: &[u8]) -> Vec<u8> {
     };
     let held = if is_held { Ok(()) } else { exports.hold(text) };
     held.and_then(|()| exports.call(asked)).unwrap_or_else(|_| {
-        // An instance that has trapped is in no known state.
+        // After a trap, the instance's state is undefined.
         EXPORTS.take();
         HELD.take();
         READ_AHEAD.take();
@@ -177,7 +186,8 @@ fn answer(text: &str, asked: &[u8]) -> Vec<u8> {
     })
 }
 
-/// `==` on eight bytes at a time: WebAssembly's `memcmp` takes one, and every call compares the whole text.
+/// Compares two strings eight bytes at a time. WebAssembly's `memcmp` works byte by byte, and every
+/// interpreter call compares the whole source.
 fn is_same(one: &str, other: &str) -> bool {
     let ((words, rest), (other_words, other_rest)) =
         (one.as_bytes().as_chunks(), other.as_bytes().as_chunks());

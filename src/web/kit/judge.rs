@@ -1,6 +1,6 @@
-//! The page's side of the worker that judges: starts it and asks.
+//! The client of the judge, the web worker that checks the learner's code.
 //!
-//! It can be stopped at any time: if no answer comes in time, it is ended and another one started.
+//! The worker can be stopped at any time. If it does not reply in time, it is terminated and replaced.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -16,22 +16,22 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::worker_client::WorkerClient;
 
-/// The script that starts the worker, beside the page.
+/// URL of the worker's script, relative to the page.
 const SCRIPT: &str = "judge.js";
 
-/// A worker with a name gets its module from the page, which may have fetched it already.
+/// The worker's name. A named worker receives its module from the page, which may already have fetched it.
 const NAME: &str = "lightcone-judge";
 
-/// How long an answer may take. Every text ends by its budget of steps long before.
+/// Timeout for the worker's reply. Any program exhausts its step budget long before this.
 const MAX_ANSWER_TIME: Duration = Duration::from_secs(10);
 
-/// How long the worker may take to come over a slow line.
+/// Timeout for loading the worker, long enough for a slow connection.
 const MAX_LOADING_TIME: Duration = Duration::from_secs(120);
 
-/// How often it is checked whether the worker is free.
+/// Interval at which to poll whether the worker is idle.
 const POLL: Duration = Duration::from_millis(5);
 
-/// The worker, and the promise of what it says next.
+/// The judge worker, with a promise that resolves when it is ready.
 #[derive(Clone)]
 struct Judge {
     worker: Rc<WorkerClient>,
@@ -41,7 +41,7 @@ struct Judge {
 
 thread_local! {
     static JUDGE: RefCell<Option<Judge>> = const { RefCell::new(None) };
-    /// Counts the questions.
+    /// A request counter, used to detect that a request has been superseded.
     static ASKED: Cell<u32> = const { Cell::new(0) };
     static IS_BUSY: Cell<bool> = const { Cell::new(false) };
 }
@@ -59,19 +59,20 @@ fn start() -> Option<Judge> {
     Some(Judge { worker, ready, has_language: Rc::default() })
 }
 
-/// Starts the worker ahead of its first question. Returns whether one runs.
+/// Starts the worker before its first request. Returns whether a worker is running.
 pub async fn preload() -> bool {
     if JUDGE.with_borrow(Option::is_none)
         && let Some(judge) = start()
         && JsFuture::from(judge.ready.clone()).await.is_ok()
     {
-        // A question may have started another meanwhile.
+        // A request may have started another worker in the meantime.
         JUDGE.set(JUDGE.take().or(Some(judge)));
     }
     JUDGE.with_borrow(Option::is_some)
 }
 
-/// The promise of what a worker says next; it fails with `why` if the worker does, or if nothing comes in time.
+/// Returns a promise of the worker's next message. It rejects with `why` if the worker fails or `limit`
+/// elapses.
 fn next_message(worker: &WorkerClient, why: &'static str, limit: Duration) -> Promise {
     let late = Promise::new(&mut |_, failed: Function| {
         set_timeout(move || drop(failed.call1(&JsValue::NULL, &why.into())), limit);
@@ -79,27 +80,31 @@ fn next_message(worker: &WorkerClient, why: &'static str, limit: Duration) -> Pr
     Promise::race(&Array::of2(&worker.next_message(move |_| why), &late))
 }
 
-/// Asks the worker. What it is still at is out of date by then: it is ended, and another one answers.
+/// Sends a request to the judge and waits for the reply. Any request in progress is cancelled by replacing
+/// the worker.
 ///
 /// # Errors
-/// When no answer comes: why, in a sentence without its end.
+///
+/// If no reply arrives, returns the reason as a sentence without a full stop.
 pub async fn ask(asked: &Ask) -> Result<Answer, String> {
     let answer = exchange(&serde_json::to_string(asked).unwrap_or_default().into()).await?;
     serde_json::from_str(&answer.as_string().unwrap_or_default())
         .map_err(|_| say!("write.stopped").to_owned())
 }
 
-/// Waits until the worker has answered. It stays free until the caller's next `await`.
+/// Waits until the worker is idle. It stays idle until the caller's next `await`.
 pub async fn when_free() {
     while IS_BUSY.get() {
         crate::kit::texts::rest(POLL).await;
     }
 }
 
-/// Has the worker read the text of a sandbox program, once it is free. Returns the worker's compiled module.
+/// Waits until the worker is idle, then has it compile a sandbox program. Returns the worker's own
+/// WebAssembly module.
 ///
 /// # Errors
-/// As [`ask`].
+///
+/// Fails in the same cases as [`ask`].
 pub async fn read_program(text: &str) -> Result<JsValue, String> {
     when_free().await;
     exchange(&Uint8Array::from(text.as_bytes())).await.map_err(|why| match why {

@@ -1,31 +1,31 @@
-//! The keys, in one table: what the handlers look up, what the help sheet lists, and what a test holds to be
-//! without doubles.
+//! The table of keyboard shortcuts. Key handlers and the help dialog both use it, and a test checks it for
+//! duplicates.
 //!
-//! A key of a single character never acts while someone is typing, and can be switched off, because people
-//! who speak to their computers press keys without meaning to (WCAG 2.1.4). Must not know what a command does.
+//! Single-character shortcuts are ignored while the user is typing. They can also be disabled, because speech
+//! input can trigger them by accident (WCAG 2.1.4). Must not depend on what a command does.
 
 use lightcone_app::debugger;
 use lightcone_words::say;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
-/// Where a key works.
+/// The context in which a keyboard shortcut is active.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
-    /// Wherever the focus is.
+    /// Active wherever the focus is.
     Anywhere,
-    /// With the focus in the space-time diagram.
+    /// Active while the space-time diagram has focus.
     Diagram,
-    /// With the focus in the network.
+    /// Active while the network view has focus.
     Network,
-    /// In lecture mode.
+    /// Active in lecture mode.
     Lecture,
-    /// While the debugger is open.
+    /// Active while the debugger is open.
     Debugger,
 }
 
 impl Place {
-    /// All places in the order of the help sheet, with their captions there.
+    /// All shortcut contexts with their headings, in the order used by the help dialog.
     pub const ALL: [(Self, &'static str); 5] = [
         (Self::Anywhere, say!("key.anywhere")),
         (Self::Diagram, say!("key.in-the-diagram")),
@@ -35,111 +35,112 @@ impl Place {
     ];
 }
 
-/// What a key asks for.
+/// The action that a keyboard shortcut triggers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Command {
-    /// Take one turn.
+    /// Advances the simulation by one turn.
     Step,
-    /// Go back one turn.
+    /// Rewinds the simulation by one turn.
     StepBack,
-    /// Run, or stand still.
+    /// Starts or pauses playback.
     RunOrPause,
-    /// Go back to the start.
+    /// Returns to the start of the run.
     Reset,
-    /// Go to the end of what is recorded, or run to the end.
+    /// Jumps to the end of the recording, or runs the simulation to its end.
     ToEnd,
-    /// Choose what to run until.
+    /// Lets the user choose a condition at which to stop running.
     RunUntil,
-    /// Open or close the inspector.
+    /// Opens or closes the inspector.
     Inspector,
-    /// Show the picture or the table.
+    /// Switches between the picture and the table.
     Table,
-    /// Show the picture or the measures.
+    /// Switches between the picture and the metrics.
     Measures,
-    /// Show the help sheet.
+    /// Opens the help dialog.
     Help,
-    /// Open the command palette.
+    /// Opens the command palette.
     Palette,
-    /// Show the answer of a lesson's step, or go to the next step.
+    /// Reveals the answer of the current lesson step, or goes to the next step.
     Advance,
-    /// Go to a lesson's previous step.
+    /// Goes to the previous lesson step.
     PreviousStep,
-    /// Close what is open.
+    /// Closes the open panel or popup.
     Close,
-    /// The event before, on this lane.
+    /// Moves focus to the previous event on the same lane.
     EventBefore,
-    /// The event after, on this lane.
+    /// Moves focus to the next event on the same lane.
     EventAfter,
-    /// The nearest event on the lane above.
+    /// Moves focus to the nearest event on the lane above.
     LaneAbove,
-    /// The nearest event on the lane below.
+    /// Moves focus to the nearest event on the lane below.
     LaneBelow,
-    /// The other end of the message.
+    /// Moves focus to the other end of the focused event's message.
     FollowMessage,
-    /// Select.
+    /// Selects or activates the focused element.
     Select,
-    /// Move this event's lane up.
+    /// Moves the focused event's lane up.
     LaneUp,
-    /// Move it down.
+    /// Moves the focused event's lane down.
     LaneDown,
-    /// Open the menu of this event's lane.
+    /// Opens the menu of the focused event's lane.
     LaneMenu,
-    /// Hold this event against the selected one.
+    /// Compares the focused event with the selected one.
     Second,
-    /// See less, larger.
+    /// Zooms in.
     ZoomIn,
-    /// See more, smaller.
+    /// Zooms out.
     ZoomOut,
-    /// See all.
+    /// Zooms to fit the whole run.
     Fit,
-    /// Move what is seen to earlier.
+    /// Pans the diagram to earlier times.
     PanBack,
-    /// Move what is seen to later.
+    /// Pans the diagram to later times.
     PanOn,
-    /// The nearest thing on the left.
+    /// Moves focus to the nearest node or packet on the left.
     Left,
-    /// The nearest thing on the right.
+    /// Moves focus to the nearest node or packet on the right.
     Right,
-    /// The nearest thing above.
+    /// Moves focus to the nearest node or packet above.
     Up,
-    /// The nearest thing below.
+    /// Moves focus to the nearest node or packet below.
     Down,
-    /// Its menu.
+    /// Opens the menu of the focused node or packet.
     Menu,
-    /// Open the search.
+    /// Opens the event search.
     Search,
-    /// Cut at the event that has the focus.
+    /// Shows the earliest consistent cut that includes the focused event.
     CutHere,
-    /// Move the cut back on that event's lane.
+    /// Moves the cut backwards on the focused event's lane.
     CutBack,
-    /// Move it on.
+    /// Moves the cut forwards on the focused event's lane.
     CutOn,
-    /// The first consistent cut from here on.
+    /// Advances the cut to the first consistent one at or after its current position.
     CutWhole,
-    /// Take back the last change of the view.
+    /// Undoes the last change to the view.
     UndoView,
-    /// Make it again.
+    /// Redoes the last undone change to the view.
     RedoView,
-    /// Choose a group of nodes to part from the others.
+    /// Starts selecting a group of nodes to partition from the others.
     Partition,
-    /// Take a step in the debugger.
+    /// Takes a step in the debugger.
     DebuggerStep(debugger::Step),
 }
 
-/// One key: where it works, what it asks for, and what the help sheet says of it.
+/// A keyboard shortcut: its context, key combination, command and help text.
 #[derive(Clone, Copy, Debug)]
 pub struct Key {
-    /// Where it works.
+    /// The context in which the shortcut is active.
     pub place: Place,
-    /// What the browser calls it.
+    /// The key's name, as in `KeyboardEvent.key`.
     pub key: &'static str,
-    /// Whether it is pressed together with Shift. Keys of one character contain their Shift already.
+    /// Whether Shift must be held. Ignored for single-character shortcuts, where the character already
+    /// reflects Shift.
     pub shift: bool,
-    /// Whether it is pressed together with Ctrl, or with Command on a Mac.
+    /// Whether Ctrl, or Command on a Mac, must be held.
     pub control: bool,
-    /// What it asks for.
+    /// The command that the shortcut triggers.
     pub command: Command,
-    /// The name of its line on the help sheet. Keys that follow one another with the same line share it.
+    /// The description in the help dialog. Consecutive shortcuts with the same description share a row.
     pub says: &'static str,
 }
 
@@ -151,7 +152,7 @@ const fn shifted(place: Place, key: &'static str, command: Command, says: &'stat
     Key { place, key, shift: true, control: false, command, says }
 }
 
-/// All keys, in the order of the help sheet.
+/// All keyboard shortcuts, in the order used by the help dialog.
 pub const KEYS: &[Key] = {
     use Command::*;
     use Place::*;
@@ -209,7 +210,7 @@ pub const KEYS: &[Key] = {
 };
 
 impl Key {
-    /// The key as its cap is labelled.
+    /// Returns the key's display label, such as `←` for `ArrowLeft`.
     pub fn cap(&self) -> &'static str {
         match self.key {
             " " => say!("key.cap-space"),
@@ -223,21 +224,22 @@ impl Key {
         }
     }
 
-    /// Whether it is a key of a single character.
+    /// Returns whether the shortcut is a single character without Ctrl.
     pub fn is_single(&self) -> bool {
         self.key.len() == 1 && !self.control
     }
 
     fn is(&self, event: &KeyboardEvent) -> bool {
         let pressed = crate::kit::dom::shortcut_key(event);
-        // With the capitals locked an `r` is still meant.
+        // Ignore case, so that shortcuts work with Caps Lock on.
         pressed.eq_ignore_ascii_case(self.key)
             && self.control == (event.ctrl_key() || event.meta_key())
             && (self.is_single() || self.shift == event.shift_key())
     }
 }
 
-/// What a key press asks for at a place, if anything. `singles` says whether keys of a single character work.
+/// Returns the command that a key press triggers in the given context, if any. `singles` enables
+/// single-character shortcuts.
 pub fn command(place: Place, event: &KeyboardEvent, singles: bool) -> Option<Command> {
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     let key = KEYS.iter().find(|key| key.place == place && key.is(event))?;
@@ -250,13 +252,13 @@ pub fn command(place: Place, event: &KeyboardEvent, singles: bool) -> Option<Com
     is_allowed.then_some(key.command)
 }
 
-/// Whether keys of a single character mean something to this element already.
+/// Returns whether `element` takes typed input, so that single-character shortcuts must not apply.
 pub fn is_typed_into(element: &Element) -> bool {
     let typed = "textarea, code-editor, select, [contenteditable], input:not([type=range], [type=radio], [type=checkbox])";
     element.closest(typed).is_ok_and(|found| found.is_some())
 }
 
-/// Whether the space bar presses this element.
+/// Returns whether `element` is a control that handles the space bar itself, such as a button.
 fn is_pressed_by_space(element: &Element) -> bool {
     let pressed =
         "button, a[href], input, summary, [role=button], [role=tab], [role=menuitem], [role=switch]";

@@ -1,4 +1,4 @@
-//! Chooses the page's language and loads its translation from `languages/CODE/` beside the page.
+//! Chooses the page's language and loads its translation from `languages/CODE/`, relative to the page.
 
 use std::cell::OnceCell;
 
@@ -6,12 +6,12 @@ use crate::kit::prelude::*;
 use crate::kit::texts;
 use crate::kit::words::say;
 
-/// The language of the source, for which nothing is loaded.
+/// The code of the source language, which needs no translation file.
 const ENGLISH: &str = "en";
 
 struct Language {
     folder: String,
-    /// The English catalogue and the translated one.
+    /// The English string catalogue and its translation.
     catalogues: [String; 2],
 }
 
@@ -19,7 +19,8 @@ thread_local! {
     static LANGUAGE: OnceCell<Language> = const { OnceCell::new() };
 }
 
-/// Loads the language of `?lang=CODE`, or else of `<html lang>`. If that fails the page stays English, and this returns the notice.
+/// Loads the language given by `?lang=CODE`, or else by `<html lang>`. On failure, the page stays in English
+/// and this returns a message for the user.
 pub async fn load() -> Option<String> {
     let root = document().document_element()?;
     let query = window().location().search().unwrap_or_default();
@@ -31,14 +32,14 @@ pub async fn load() -> Option<String> {
 }
 
 async fn install(code: &str) -> Result<(), String> {
-    // It becomes part of a path.
+    // Validate the code, because it becomes part of a path.
     if code.len() > 35 || !code.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') {
         return Err(say!("language.bad-code").to_owned());
     }
     let folder = format!("languages/{code}/");
     let place = format!("{folder}words.txt");
     let translated = texts::fetch(&place).await?;
-    // Some servers answer with the page for any file that they lack.
+    // Some servers return the HTML page for any missing file.
     if translated.trim_start().starts_with('<') {
         return Err(say!("language.absent", place));
     }
@@ -48,12 +49,13 @@ async fn install(code: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// The folder of the translation in use, with its `/`.
+/// Returns the active translation's folder with a trailing slash, or `None` for English.
 pub fn folder() -> Option<String> {
     LANGUAGE.with(|language| Some(language.get()?.folder.clone()))
 }
 
-/// The English catalogue and the translated one, for a worker. `None` in English.
+/// Returns the English and translated string catalogues for passing to a worker, or `None` if the page is in
+/// English.
 pub fn catalogues() -> Option<js_sys::Array> {
     LANGUAGE.with(|language| {
         let [english, translated] = &language.get()?.catalogues;

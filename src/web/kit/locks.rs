@@ -1,7 +1,7 @@
-//! Locks that a tab holds for as long as it is open, so that others can tell whether it is.
+//! Web Locks that a tab holds while it is open, so that other tabs can detect it.
 //!
-//! The browser lets go of them when a tab is closed, crashes or is discarded, which is what a mark in the
-//! storage cannot promise. Must not know what is locked.
+//! The browser releases them when a tab closes, crashes or is discarded, which a flag in storage cannot
+//! guarantee. Must not depend on what is locked.
 
 use js_sys::{Array, Function, Object, Promise, Reflect};
 use wasm_bindgen::prelude::*;
@@ -11,7 +11,7 @@ use crate::kit::prelude::window;
 
 #[wasm_bindgen]
 extern "C" {
-    /// The browser's own interface, which `web-sys` counts as unstable.
+    /// The Web Locks API, declared here because `web-sys` marks it as unstable.
     type LockManager;
 
     #[wasm_bindgen(method, catch)]
@@ -22,8 +22,8 @@ extern "C" {
     fn query(this: &LockManager) -> Result<Promise, JsValue>;
 }
 
-/// Takes a lock until the page is left. `Some(false)` where another tab holds it, `None` where the browser
-/// has no locks, as in pages that did not come over a safe connection.
+/// Tries to acquire a lock for the lifetime of the page. Returns `Some(false)` if it is already held, and
+/// `None` if Web Locks are unavailable, as in an insecure context.
 pub async fn take(name: &str) -> Option<bool> {
     let locks = manager()?;
     let options = Object::new();
@@ -33,7 +33,7 @@ pub async fn take(name: &str) -> Option<bool> {
         let taken = Closure::once_into_js(move |lock: JsValue| -> JsValue {
             let is_mine = !lock.is_null();
             let _ = answer.call1(&JsValue::NULL, &is_mine.into());
-            // The lock is held until this promise is settled, and it never is.
+            // The lock is held until this promise settles, which it never does.
             if is_mine { Promise::new(&mut |_, _| {}).into() } else { JsValue::UNDEFINED }
         });
         if locks.request(name, &options, taken.unchecked_ref()).is_err() {
@@ -43,7 +43,7 @@ pub async fn take(name: &str) -> Option<bool> {
     JsFuture::from(answer).await.ok()?.as_bool()
 }
 
-/// The names of all locks that are held, in this tab or another. Empty where the browser has none.
+/// Returns the names of the locks held by any tab, or an empty list if Web Locks are unavailable.
 pub async fn held() -> Vec<String> {
     let names = async {
         let found = JsFuture::from(manager()?.query().ok()?).await.ok()?;

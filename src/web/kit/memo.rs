@@ -1,6 +1,6 @@
-//! A derived value that notifies its readers only when it differs.
+//! A derived reactive value that notifies its readers only when it changes.
 //!
-//! It replaces the memo of `reactive_graph`, which compiles more code for each type.
+//! It replaces the memo of `reactive_graph`, which generates more code per type.
 
 use std::any::Any;
 use std::marker::PhantomData;
@@ -11,13 +11,13 @@ use wasm_bindgen::UnwrapThrowExt;
 use crate::kit::el::follow;
 use crate::kit::prelude::*;
 
-/// A value that follows something. Copies are the same value.
+/// A cached value derived from signals. Copies of this handle share state.
 pub struct Memo<T: 'static> {
     untyped: Untyped,
     of: PhantomData<fn() -> T>,
 }
 
-/// The part of a memo that is compiled once for all types.
+/// The type-erased part of a memo, which is compiled only once.
 #[derive(Clone, Copy)]
 struct Untyped {
     value: StoredValue<Rc<dyn Any>, LocalStorage>,
@@ -54,17 +54,18 @@ impl<T> Clone for Memo<T> {
 impl<T> Copy for Memo<T> {}
 
 impl<T: PartialEq> Memo<T> {
-    /// A value that is made now, and again whenever a signal that `make` read has changed.
+    /// Creates a memo that calls `make` immediately, and again whenever a signal that it read changes.
     pub fn new(make: impl Fn() -> T + 'static) -> Self {
         Self::new_while(|| true, make)
     }
 
-    /// The same, but left as it is while `is_wanted` does not hold.
+    /// Creates a memo that keeps its last value while `is_wanted` returns `false`.
     pub fn new_while(is_wanted: impl Fn() -> bool + 'static, make: impl Fn() -> T + 'static) -> Self {
         Self::boxed(Box::new(is_wanted), Box::new(make))
     }
 
-    /// Compiled once for each type of value, and not for each caller.
+    /// Creates a memo from boxed closures, so that this code is instantiated per value type rather than per
+    /// caller.
     fn boxed(is_wanted: Box<dyn Fn() -> bool>, make: Box<dyn Fn() -> T>) -> Self {
         let make = Box::new(move || -> Rc<dyn Any> { Rc::new(make()) });
         let untyped = Untyped::new(is_wanted, make, |one, other| typed::<T>(one) == typed::<T>(other));
@@ -73,31 +74,31 @@ impl<T: PartialEq> Memo<T> {
 }
 
 impl<T> Memo<T> {
-    /// Reads the value; the calling effect runs again when it differs.
+    /// Calls `read` with the value, and subscribes the current effect to changes.
     pub fn with<R>(self, read: impl FnOnce(&T) -> R) -> R {
         self.untyped.changes.track();
         self.with_untracked(read)
     }
 
-    /// Reads the value once.
+    /// Calls `read` with the value, without subscribing to changes.
     pub fn with_untracked<R>(self, read: impl FnOnce(&T) -> R) -> R {
         read(typed(&*self.untyped.value.get_value()))
     }
 }
 
 impl<T: Clone> Memo<T> {
-    /// A copy of the value; the calling effect runs again when it differs.
+    /// Returns a clone of the value, and subscribes the current effect to changes.
     pub fn get(self) -> T {
         self.with(T::clone)
     }
 
-    /// A copy of the value, once.
+    /// Returns a clone of the value, without subscribing to changes.
     pub fn get_untracked(self) -> T {
         self.with_untracked(T::clone)
     }
 }
 
-/// The value of a `Memo<T>`, which never holds another type.
+/// Downcasts the value of a `Memo<T>`, which is always a `T`.
 #[inline(never)]
 fn typed<T: 'static>(value: &dyn Any) -> &T {
     value.downcast_ref().unwrap_throw()

@@ -1,7 +1,7 @@
-//! Menus: a button that opens one, and the keys inside.
+//! Drop-down menus with keyboard navigation.
 //!
-//! Built on the browser's popovers, which close by Escape and by a click elsewhere, and stand above everything.
-//! Must not know what can be chosen.
+//! They use native popovers, which appear above all other content and close on Escape or an outside click.
+//! Must not depend on what the items do.
 
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
@@ -12,40 +12,40 @@ use crate::kit::prelude::*;
 
 /// An entry of a menu.
 pub enum Item {
-    /// Something to do. Disabled items stay, so that what could be done is seen.
+    /// An action. It stays visible while disabled, so that users can discover it.
     Do {
-        /// The name.
+        /// The item's label.
         name: String,
-        /// Whether it can be done.
+        /// A callback that returns whether the item is enabled.
         is_enabled: Box<dyn Fn() -> bool>,
-        /// What it does.
+        /// Called when the item is activated.
         then: Box<dyn Fn()>,
     },
-    /// One of several choices that exclude one another.
+    /// A radio item: one of several mutually exclusive choices.
     Choose {
-        /// The name.
+        /// The item's label.
         name: String,
-        /// Whether it is the chosen one.
+        /// A callback that returns whether this is the current choice.
         is_chosen: Box<dyn Fn() -> bool>,
-        /// Chooses it.
+        /// Called when the item is chosen.
         then: Box<dyn Fn()>,
     },
-    /// A line between groups.
+    /// A separator between groups of items.
     Line,
 }
 
 impl Item {
-    /// Something that can be done.
+    /// Creates a menu action that is always enabled.
     pub fn new(name: impl Into<String>, then: impl Fn() + 'static) -> Self {
         Self::when(true, name, then)
     }
 
-    /// Something that can be done under a condition.
+    /// Creates a menu action that is enabled if `is_enabled` is true.
     pub fn when(is_enabled: bool, name: impl Into<String>, then: impl Fn() + 'static) -> Self {
         Self::while_true(move || is_enabled, name, then)
     }
 
-    /// Something that can be done while a condition holds.
+    /// Creates a menu action that is enabled while the reactive condition `is_enabled` is true.
     pub fn while_true(
         is_enabled: impl Fn() -> bool + 'static,
         name: impl Into<String>,
@@ -55,7 +55,7 @@ impl Item {
     }
 }
 
-/// A menu without items, closed.
+/// Builds an empty, closed menu.
 pub fn menu(label: &str) -> El {
     el("div")
         .class("menu")
@@ -63,7 +63,7 @@ pub fn menu(label: &str) -> El {
         .on("keydown", |event: KeyboardEvent| on_key(&event))
 }
 
-/// An item of a menu, which closes the menu before it does what it does.
+/// Builds the element for a menu item. Activating it closes `menu` before running the item's callback.
 pub fn item(menu: &El, item: Item) -> El {
     let menu = menu.clone();
     let done = move |then: Box<dyn Fn()>| {
@@ -86,7 +86,7 @@ pub fn item(menu: &El, item: Item) -> El {
     }
 }
 
-/// A button and the menu that it opens.
+/// Attaches a menu to the button `opener`. Returns the button and the menu.
 pub fn menu_button(opener: El, label: &str, items: Vec<Item>) -> [El; 2] {
     let menu = menu(label);
     let rows: Vec<El> = items.into_iter().map(|one| item(&menu, one)).collect();
@@ -99,7 +99,8 @@ pub fn menu_button(opener: El, label: &str, items: Vec<Item>) -> [El; 2] {
     [opener, menu]
 }
 
-/// A button with a menu whose items are listed anew each time that it opens. `none` stands in an empty one.
+/// Builds a button and a menu whose items are regenerated each time it opens. `none` is the placeholder text
+/// for an empty menu.
 pub fn list_button(
     class: &str,
     label: &str,
@@ -113,10 +114,10 @@ pub fn list_button(
     renewed_menu(button(class, || {}).text(label), label, Box::new(items))
 }
 
-/// As [`menu_button`], with items that are listed anew each time that it opens.
+/// Attaches a menu to `opener` like [`menu_button`], but regenerates the items each time it opens.
 pub(crate) fn renewed_menu(opener: El, label: &str, list: Box<dyn Fn() -> Vec<Item>>) -> [El; 2] {
     let opened = RwSignal::new(0_u32);
-    // Before the click, which puts the focus on the first item.
+    // Refresh before the click event, which focuses the first item.
     let renew = move |_: web_sys::Event| opened.update(|times| *times += 1);
     let opener = opener.on("pointerdown", renew).on("focus", renew);
     let [opener, listed] = menu_button(opener, label, Vec::new());
@@ -128,7 +129,7 @@ pub(crate) fn renewed_menu(opener: El, label: &str, list: Box<dyn Fn() -> Vec<It
     [opener, listed.shows(items)]
 }
 
-/// Shows a menu at a place of the window and puts the focus on its first item.
+/// Shows `menu` at the given window coordinates and focuses its first item.
 pub fn open(menu: &El, x: f64, y: f64) {
     if let Some(menu) = menu.cast::<HtmlElement>()
         && menu.show_popover().is_ok()
@@ -138,14 +139,14 @@ pub fn open(menu: &El, x: f64, y: f64) {
     }
 }
 
-/// Closes a menu; the focus goes back to where it came from.
+/// Closes `menu`, which returns focus to the previously focused element.
 pub fn hide(menu: &El) {
     if let Some(menu) = menu.cast::<HtmlElement>() {
         let _ = menu.hide_popover();
     }
 }
 
-/// Closes the menu that is open, if one is.
+/// Closes the open menu, if any.
 pub fn hide_open() {
     if let Ok(Some(menu)) = document().query_selector(".menu:popover-open")
         && let Ok(menu) = menu.dyn_into::<HtmlElement>()
@@ -154,7 +155,7 @@ pub fn hide_open() {
     }
 }
 
-/// The keys inside a menu: up, down, first, last; Tab leaves it.
+/// Handles keys in a menu: the arrow keys, Home and End move focus, and Tab closes it.
 fn on_key(event: &KeyboardEvent) {
     let Some(menu) = event.current_target().and_then(|target| target.dyn_into::<HtmlElement>().ok()) else {
         return;
@@ -174,7 +175,7 @@ fn on_key(event: &KeyboardEvent) {
     event.stop_propagation();
 }
 
-/// Moves the focus among the items that can be chosen.
+/// Moves focus among a menu's enabled items. `to` maps the current index and the item count to the new index.
 fn focus(menu: &HtmlElement, to: fn(usize, usize) -> usize) {
     let Ok(found) = menu.query_selector_all("button:not(:disabled)") else { return };
     let items: Vec<HtmlElement> =
@@ -183,7 +184,7 @@ fn focus(menu: &HtmlElement, to: fn(usize, usize) -> usize) {
         return;
     }
     let focused = document().active_element();
-    // With the focus on none, the first step down leads to the first item.
+    // If no item has focus, moving down goes to the first.
     let at = items.iter().position(|item| focused.as_ref() == Some(item.as_ref()));
     let next = at.map_or_else(|| to(items.len() - 1, items.len()), |at| to(at, items.len()));
     if let Some(item) = items.get(next) {

@@ -1,7 +1,7 @@
-//! Puts a drawing on a canvas of the browser: its tones become the page's colours.
+//! Paints a drawing on an HTML canvas, resolving its tones to the page's colours.
 //!
-//! The drawing says in which order; here each of its calls becomes one of the browser's. Must not know what the shapes
-//! stand for.
+//! The diagram package decides the order of the drawing calls, and this module translates each to the canvas
+//! API. Must not depend on what the shapes represent.
 
 use std::cell::RefCell;
 
@@ -17,13 +17,13 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 use crate::kit::dom;
 use crate::kit::prelude::*;
 
-/// How wide the halo around texts is, in pixels.
+/// Stroke width of the halo around text, in pixels.
 const HALO: f64 = 6.0;
 
 #[wasm_bindgen]
 extern "C" {
-    /// The same context, taking texts that lie on the other side already: a text that is handed over is copied, and
-    /// what is left of thousands of copies makes a frame late now and then.
+    /// Canvas context bindings that take JavaScript strings. Passing a Rust string copies it, and
+    /// garbage-collecting thousands of copies occasionally delays a frame.
     type Context;
     type Gradient;
 
@@ -45,21 +45,21 @@ extern "C" {
     fn fill_text(this: &Context, text: &JsString, x: f64, y: f64);
 }
 
-/// A painter, who remembers the page's colours until they change.
+/// Paints drawings on a canvas, caching the page's colours until they change.
 #[derive(Debug, Default)]
 pub struct Painter {
-    /// The style of the canvas, and the colours and fonts that were read from it.
+    /// The canvas's computed style, from which `colours` and `fonts` are read on demand.
     style: Option<web_sys::CssStyleDeclaration>,
     colours: RefCell<Vec<(Tone, JsString)>>,
     fonts: RefCell<Vec<(Font, JsString)>>,
     read_at: Option<u32>,
 }
 
-/// Counts the times at which colours, or the size of a pixel, may have changed.
+/// Returns a counter that increases whenever the colours or the device pixel ratio may have changed.
 pub(crate) fn count_colour_changes(track_theme: impl Fn() + 'static) -> ReadSignal<u32> {
     let (count, set_count) = signal(0_u32);
     let change = move || {
-        // The theme is an attribute that another effect sets in this tick.
+        // Wait, because another effect sets the theme attribute in the same tick.
         dom::when_settled(move || set_count.update(|count| *count = count.wrapping_add(1)));
     };
     Effect::new(move |_| {
@@ -82,19 +82,20 @@ pub(crate) fn count_colour_changes(track_theme: impl Fn() + 'static) -> ReadSign
 }
 
 impl Painter {
-    /// Paints a drawing. `changes` is the present count of `colour_changes`.
+    /// Paints `drawing` on `canvas`. `changes` is the current value of `colour_changes`; a new value clears
+    /// the cached colours.
     pub fn paint(&mut self, canvas: &HtmlCanvasElement, drawing: &Drawing, changes: u32) {
         if self.read_at != Some(changes) {
             self.read_style(canvas);
             self.read_at = Some(changes);
         }
         let ratio = window().device_pixel_ratio() * dom::magnified(canvas);
-        // A shrunk picture is resampled once more, which small letters survive only with pixels to spare.
+        // A scaled-down canvas is resampled again, so oversample to keep small text legible.
         self.put(canvas, drawing, if ratio < 0.95 { 2.0 * ratio } else { ratio });
     }
 
-    /// A drawing on a canvas of its own, on the ground that panels have, with up to two pixels for each of the drawing's.
-    /// For paper the ink is black and the ground white, whatever the theme.
+    /// Renders `drawing` to a new canvas with an opaque panel background, at up to double resolution. If
+    /// `is_for_paper` is set, the text and background are black and white regardless of the theme.
     pub fn poster(drawing: &Drawing, is_for_paper: bool) -> Option<HtmlCanvasElement> {
         let canvas: HtmlCanvasElement = document().create_element("canvas").ok()?.dyn_into().ok()?;
         let mut painter = Self::default();
@@ -103,11 +104,11 @@ impl Painter {
             cached(&painter.colours, Tone::Ink, || "#000000".into());
             cached(&painter.colours, Tone::Panel, || "#ffffff".into());
         }
-        // Safari paints no canvas of more than 16,777,216 pixels. The rest is room for rounding.
+        // Safari does not paint canvases above 16,777,216 pixels. The difference allows for rounding.
         const MAX_AREA: f64 = 16_700_000.0;
         let ratio = (MAX_AREA / (drawing.width * drawing.height)).sqrt().min(2.0);
         let context = painter.put(&canvas, drawing, ratio)?;
-        // The ground goes below what is there.
+        // Paint the background behind the existing content.
         context.set_global_composite_operation("destination-over").ok()?;
         context.unchecked_ref::<Context>().set_fill_style(&painter.colour(Tone::Panel));
         context.fill_rect(0.0, 0.0, drawing.width, drawing.height);
@@ -167,10 +168,10 @@ impl Painter {
     }
 }
 
-/// How lines are drawn but for their colour: width, dashes, and whether ends are round.
+/// A stroke style without its colour: width, dash pattern, and whether the caps are round.
 type Line = (f64, &'static [f64], bool);
 
-/// Looks a key up in a short list, or reads its value and adds it.
+/// Returns the cached value for `key`, calling `read` to compute it on a miss.
 fn cached<K: PartialEq>(
     cache: &RefCell<Vec<(K, JsString)>>,
     key: K,
@@ -184,7 +185,8 @@ fn cached<K: PartialEq>(
     value
 }
 
-/// A canvas of the browser with the painter's colours. It remembers what it set last: to set it again takes time.
+/// The `Canvas` implementation for an HTML canvas. It tracks the current stroke and font, because setting
+/// them again is slow.
 struct Brush<'a> {
     painter: &'a Painter,
     context: CanvasRenderingContext2d,
@@ -271,7 +273,7 @@ impl Canvas for Brush<'_> {
     }
 
     fn glow(&mut self, tone: Tone, opacity: f64, at: Point, radius: f64) {
-        // Fills are the same in both themes, and written as `#rrggbb`.
+        // Fill colours are the same in both themes, and have the form `#rrggbb`.
         let colour = Theme::Light.colour(tone);
         let gradient = self.context().radial_gradient(at.x, at.y, 0.0, at.x, at.y, radius.max(1.0));
         let _ = gradient.add_stop(0.0, colour).and(gradient.add_stop(1.0, &format!("{colour}15")));
@@ -281,7 +283,7 @@ impl Canvas for Brush<'_> {
     }
 
     fn texts(&mut self, texts: &[Texts<'_>]) {
-        // Each text is handed over once: it is copied on its way, and copies are litter.
+        // Convert each text to a JavaScript string only once, because every conversion creates garbage.
         let hand_over = |alike: &Texts<'_>| alike.all.iter().map(|(_, text)| JsString::from(*text)).collect();
         let handed: Vec<Vec<JsString>> = texts.iter().map(hand_over).collect();
         self.set_stroke(Tone::Panel, HALO, &[], false);
@@ -301,7 +303,8 @@ impl Canvas for Brush<'_> {
     }
 }
 
-/// Offers a canvas as a file, or calls `failed`: a browser refuses a canvas that it finds too large.
+/// Downloads `canvas` as a PNG file. Calls `failed` if there is no canvas or the browser cannot encode it,
+/// for example because it is too large.
 pub(crate) fn download_png(name: String, canvas: Option<HtmlCanvasElement>, failed: impl FnOnce() + 'static) {
     let Some(canvas) = canvas else { return failed() };
     let then = Closure::once_into_js(move |blob: Option<web_sys::Blob>| match blob {

@@ -1,4 +1,5 @@
-//! Whether the module has panicked. It may then be in any state, so every listener and timer asks [`is_dead`] first.
+//! Tracks whether the WebAssembly module has panicked. Its state is then undefined, so every listener and
+//! timer checks [`is_dead`] first.
 
 use std::cell::Cell;
 
@@ -6,12 +7,12 @@ thread_local! {
     static DEAD: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Whether the module has stopped for good.
+/// Returns whether the module has stopped permanently after a panic.
 pub fn is_dead() -> bool {
     DEAD.get()
 }
 
-/// Stops the module for good. Returns whether it had stopped before.
+/// Marks the module as permanently stopped. Returns whether it already was.
 pub fn set_dead() -> bool {
     DEAD.replace(true)
 }

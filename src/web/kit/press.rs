@@ -1,4 +1,5 @@
-//! The pointer that is pressed on a picture. Playback stands meanwhile, so that its target stays where it is.
+//! Tracks a pointer that is held down on a picture. Playback pauses meanwhile, so that the target does not
+//! move.
 
 use std::rc::Rc;
 
@@ -10,32 +11,34 @@ use crate::kit::prelude::*;
 
 type Follower = Rc<dyn Fn(&PointerEvent)>;
 
-/// The pointer's id and its drag. Copies are the same.
+/// The ID and drag handler of the pointer that is held down, if any. Copies of this handle share state.
 #[derive(Clone, Copy)]
 pub struct Press(StoredValue<Option<(i32, Option<Follower>)>, LocalStorage>);
 
-/// The box around an event's target that a selector names.
+/// Returns the closest element at or above the event's target that matches the selector `pictures`.
 pub fn picture_of(event: &Event, pictures: &str) -> Option<Element> {
     event.target()?.dyn_into::<Element>().ok()?.closest(pictures).ok()?
 }
 
 impl Press {
-    /// No pointer is pressed.
+    /// Creates a tracker with no pointer held down.
     pub fn new() -> Self {
         Self(StoredValue::new_local(None))
     }
 
-    /// Whether a pointer is pressed.
+    /// Returns whether a pointer is held down.
     pub fn is_down(self) -> bool {
         self.0.with_value(Option::is_some)
     }
 
-    /// Passes on the moves of the pressed pointer until it is released, even if the element that it took is gone by then.
+    /// Calls `follower` for each move of the pressed pointer until it is released, even if the pressed
+    /// element is removed meanwhile.
     pub fn follow(self, event: &PointerEvent, follower: impl Fn(&PointerEvent) + 'static) {
         self.0.set_value(Some((event.pointer_id(), Some(Rc::new(follower)))));
     }
 
-    /// Follows the pointer on the boxes of a selector, for the life of the page.
+    /// Tracks presses on elements that match the selector `pictures`, for the lifetime of the page. Calls
+    /// `released` when a press ends.
     pub fn watch(self, pictures: &'static str, released: impl Fn() + Copy + 'static) {
         let own = move |event: &PointerEvent| self.0.get_value().filter(|(id, _)| *id == event.pointer_id());
         let release = move |event: &PointerEvent| {
@@ -49,7 +52,7 @@ impl Press {
                 self.0.set_value(Some((event.pointer_id(), None)));
             }
         });
-        // Not in the capture phase: in a frame, the moves of a swipe are stopped there.
+        // Do not use the capture phase: in an iframe, that is where the moves of a swipe are stopped.
         dom::listen(&window(), "pointermove", move |event: PointerEvent| {
             // A context menu may have swallowed the release.
             if event.buttons() == 0 {

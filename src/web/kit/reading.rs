@@ -1,6 +1,7 @@
-//! Asks the worker that reads logs, figures and zips, and unpacks its answers.
+//! The client of the web worker that parses logs, figures and zip files.
 //!
-//! A worker that has failed, or whose answer is no longer awaited, is dropped; the next request starts another.
+//! A worker that has failed, or whose reply is no longer awaited, is dropped. The next request starts a new
+//! one.
 
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
@@ -15,10 +16,10 @@ use crate::kit::prelude::set_timeout;
 use crate::kit::words::say;
 use crate::kit::worker_client::{Loss, WorkerClient};
 
-/// The script that starts the worker, beside the page.
+/// URL of the worker's script, relative to the page.
 const SCRIPT: &str = "reader.js";
 
-/// Why no answer came, in a sentence without its end.
+/// Describes why the worker did not reply, as a sentence without a full stop.
 fn why_lost(loss: Loss) -> &'static str {
     match loss {
         Loss::Stopped => say!("reader.stopped"),
@@ -26,11 +27,12 @@ fn why_lost(loss: Loss) -> &'static str {
     }
 }
 
-/// How many bytes of the page's memory are made ready for an answer at most, and how many at a time.
+/// Maximum number of bytes that the page pre-touches for the worker's reply, in steps of `WARM_STEP`.
 const MAX_WARM: usize = 48 << 20;
 const WARM_STEP: usize = 2 << 20;
 
-/// How many bytes a worker makes ready for a log that is expected, and how long it is kept if none comes.
+/// Number of bytes that a worker preallocates when a log is expected. If none arrives within `EXPECTED_FOR`,
+/// the worker is dropped.
 const EXPECTED: u32 = 64 << 20;
 const EXPECTED_FOR: Duration = Duration::from_secs(60);
 
@@ -38,11 +40,11 @@ thread_local! {
     static IDLE: RefCell<Option<Reader>> = const { RefCell::new(None) };
 }
 
-/// No answer came.
+/// An error that prevented the worker from returning a result.
 pub struct Failure {
-    /// The name of the file that is to blame, if one is.
+    /// The name of the file that caused the error, if any.
     pub file: Option<String>,
-    /// Why, in a sentence without its end.
+    /// The error message, as a sentence without a full stop.
     pub why: String,
 }
 
@@ -52,15 +54,15 @@ impl From<&str> for Failure {
     }
 }
 
-/// A worker, and the promise that it is ready.
+/// A parser worker, with a promise that resolves when it is ready.
 struct Reader {
     worker: WorkerClient,
     ready: Promise,
-    /// Whether it holds memory for a log that is expected.
+    /// Whether the worker has preallocated memory for an expected log.
     is_warm: bool,
 }
 
-/// Starts the worker and has it make memory ready, while somebody is still looking for a file.
+/// Starts the worker and has it preallocate memory while the user is still choosing a file.
 pub fn expect_log() {
     prepare();
     let Some(ready) = IDLE.with_borrow(|idle| Some(idle.as_ref()?.ready.clone())) else { return };
@@ -74,19 +76,19 @@ pub fn expect_log() {
     });
 }
 
-/// Starts the worker ahead of its first request. Returns whether one waits.
+/// Starts the worker before its first request. Returns whether an idle worker is available.
 pub async fn preload() -> bool {
     if IDLE.with_borrow(Option::is_none)
         && let Some(reader) = start()
         && JsFuture::from(reader.ready.clone()).await.is_ok()
     {
-        // A request may have left another meanwhile.
+        // A request may have left another idle worker in the meantime.
         IDLE.set(IDLE.take().or(Some(reader)));
     }
     IDLE.with_borrow(Option::is_some)
 }
 
-/// Starts the worker if none waits.
+/// Starts a worker unless an idle one exists.
 fn prepare() {
     IDLE.with_borrow_mut(|idle| {
         if idle.is_none() {
@@ -101,18 +103,20 @@ fn start() -> Option<Reader> {
     Some(Reader { worker, ready, is_warm: false })
 }
 
-/// Has a file read. Dropping the future ends the worker.
+/// Parses a file in the worker. Dropping the future terminates the worker.
 ///
 /// # Errors
-/// When no answer comes: why, in a sentence without its end.
+///
+/// If no result arrives, returns the reason as a sentence without a full stop.
 pub async fn read(asked: &Ask, file: Uint8Array) -> Result<Answer, String> {
     read_all(asked, Array::of1(&file)).await.map_err(|failure| failure.why)
 }
 
-/// The same for several, each a `File` or an array of bytes.
+/// Parses several files in the worker. Each element of `parts` is a `File` or a byte array.
 ///
 /// # Errors
-/// When no answer comes.
+///
+/// Fails if a file is unreadable or the worker returns no valid result.
 pub async fn read_all(asked: &Ask, parts: Array) -> Result<Answer, Failure> {
     prepare();
     let reader = IDLE.with_borrow_mut(Option::take).ok_or(say!("reader.no-worker"))?;
@@ -128,7 +132,7 @@ pub async fn read_all(asked: &Ask, parts: Array) -> Result<Answer, Failure> {
     let size = files.iter().fold(0, |all, (_, size)| size.saturating_add(all));
     let room = Rc::new(RefCell::new(Vec::with_capacity(size.min(MAX_WARM))));
     let weak = Rc::downgrade(&room);
-    // At first the browser needs the other core to bring the file.
+    // Wait briefly, because the browser initially needs the other core to load the file.
     set_timeout(move || warm(weak), Duration::from_millis(100));
     let answer = JsFuture::from(answer).await.map_err(failure)?;
     drop(room);
@@ -137,21 +141,24 @@ pub async fn read_all(asked: &Ask, parts: Array) -> Result<Answer, Failure> {
         return Err(Failure { file, ..say!("log.unreadable").into() });
     }
     let answer: Uint8Array = answer.unchecked_into();
-    // Its memory never shrinks, so that one that has read much is not kept.
+    // A worker's memory never shrinks, so reuse it only after a small result.
     if answer.length() < 1 << 20 {
         IDLE.with_borrow_mut(|idle| *idle = Some(reader));
     } else {
-        // Giving its memory back would hold up the picture.
+        // Freeing the worker's memory now would delay the first picture.
         set_timeout(move || drop(reader), Duration::from_secs(1));
     }
     unpack(&answer.to_vec()).ok_or_else(|| say!("reader.garbled").into())
 }
 
-/// The files in a zip that have `marker` near their start: each path, and then at most `limit` + 1 bytes or why there are none.
-/// Other files are listed without bytes.
+/// Extracts the files that contain `marker` near their start from a zip archive.
+///
+/// The result lists each path, followed by at most `limit` + 1 bytes or an error message. Other files are
+/// listed without contents.
 ///
 /// # Errors
-/// When the zip cannot be read: why, in a sentence without its end.
+///
+/// If the archive cannot be read, returns the reason as a sentence without a full stop.
 pub async fn unzip(zip: &JsValue, marker: &str, limit: usize) -> Result<Array, String> {
     let reader = start().ok_or(say!("reader.no-worker"))?;
     let failure = |why: JsValue| why.as_string().unwrap_or_else(|| why_lost(Loss::Stopped).to_owned());
@@ -161,8 +168,10 @@ pub async fn unzip(zip: &JsValue, marker: &str, limit: usize) -> Result<Array, S
     JsFuture::from(answer).await.and_then(JsCast::dyn_into).map_err(failure)
 }
 
-/// Fills `room` step by step, for as long as it is there. The first write to a page of memory is slow, so it is done while the
-/// worker reads; the answer is then unpacked into the same memory.
+/// Writes to the buffer `room` in steps until it is full or dropped.
+///
+/// The first write to a memory page is slow, so this happens while the worker is parsing. The reply is then
+/// decoded into the same memory.
 fn warm(room: Weak<RefCell<Vec<u8>>>) {
     let Some(bytes) = room.upgrade() else { return };
     let mut bytes = bytes.borrow_mut();
@@ -173,7 +182,7 @@ fn warm(room: Weak<RefCell<Vec<u8>>>) {
     }
 }
 
-/// The name of the format of figures from text.
+/// Returns the display name of the text format for figures.
 pub fn figure_format() -> &'static str {
     say!("log.figure-format")
 }

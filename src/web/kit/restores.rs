@@ -1,4 +1,4 @@
-//! Tells the screens that a hand-in was restored, so that they read the storage again.
+//! Notifies the screens that work was restored from a hand-in file, so that they reload it from storage.
 
 use crate::kit::prelude::*;
 
@@ -6,12 +6,12 @@ thread_local! {
     static RESTORED: ArcRwSignal<()> = ArcRwSignal::new(());
 }
 
-/// To be called once the restored work is stored.
+/// Notifies subscribers that a hand-in was restored. Call it after the restored work has been stored.
 pub fn notify() {
     RESTORED.with(|restored| restored.set(()));
 }
 
-/// Has the calling effect run again after each restore.
+/// Makes the current effect run again whenever a hand-in is restored.
 pub fn track() {
     RESTORED.with(Track::track);
 }

@@ -1,7 +1,8 @@
-//! The split points of the release page. Code that is reached only through [`split!`] functions goes into their chunks.
+//! Code splitting for release builds. Code that is reachable only through [`split!`] functions goes into
+//! separately loaded chunks.
 //!
-//! Any other reference, also through a static table, puts code into the chunk of what refers to it. The limits in
-//! `xtask/src/page/weight.rs` catch that. Without the feature `split` all code is in one module.
+//! Any other reference, even through a static table, pulls the code into the referrer's chunk. The size
+//! limits in `xtask/src/page/weight.rs` detect this. Without the `split` feature, all code is in one module.
 
 use std::cell::Cell;
 use std::pin::Pin;
@@ -12,10 +13,11 @@ use wasm_bindgen_futures::JsFuture;
 
 use crate::kit::loader;
 
-/// A future whose code may be in another chunk.
+/// A boxed future, whose code may be in a separately loaded chunk.
 pub type Later<T> = Pin<Box<dyn Future<Output = T>>>;
 
-/// Defines a function whose body is in the chunks of a split point. To call it before that point is loaded is a bug.
+/// Defines a function whose body goes into the chunks of a split point. Calling it before that point has
+/// loaded is a bug.
 macro_rules! split {
     (
         $point:ident:
@@ -39,7 +41,8 @@ macro_rules! split {
 
 pub(crate) use split;
 
-/// The result of a split function. The library makes it `async`, but `www/linker.js` answers within the call.
+/// Runs a split function synchronously. The splitting library makes it `async`, but `www/linker.js` resolves
+/// it during the call.
 #[cfg(feature = "split")]
 pub fn at_once<T>(call: impl Future<Output = T>) -> T {
     use std::task::{Context, Poll, Waker};
@@ -52,33 +55,34 @@ pub fn at_once<T>(call: impl Future<Output = T>) -> T {
     }
 }
 
-/// What is loaded as a whole.
+/// A part of the application whose code is loaded on demand as a unit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SplitPoint {
-    /// The playground.
+    /// The playground screen.
     Play,
-    /// Draw.
+    /// The Draw screen.
     Draw,
-    /// Step.
+    /// The Step screen.
     Step,
-    /// All else.
+    /// Everything else, including lessons and the Lab.
     Session,
 }
 
 thread_local! {
-    /// A bit for each point that is loaded.
+    /// A bit set of the split points that have loaded.
     static LOADED: Cell<u8> = const { Cell::new(0) };
 }
 
 #[wasm_bindgen]
 extern "C" {
-    /// Defined by `www/linker.js`, which is part of wasm-bindgen's script.
+    /// Returns whether a split point's chunks are instantiated. Defined in `www/linker.js`, which is included
+    /// in wasm-bindgen's script.
     #[wasm_bindgen(js_name = __isLinked)]
     fn is_linked(point: &str) -> bool;
 }
 
 impl SplitPoint {
-    /// Its name in [`split!`], in the loader and in the names of chunks.
+    /// Returns the split point's name, as used in [`split!`], in the loader and in chunk names.
     pub fn name(self) -> &'static str {
         match self {
             Self::Play => "play",
@@ -88,17 +92,18 @@ impl SplitPoint {
         }
     }
 
-    /// Whether its functions may be called.
+    /// Returns whether this split point has loaded, so that its functions may be called.
     pub fn is_loaded(self) -> bool {
         !cfg!(feature = "split") || LOADED.get() & (1 << self as u8) != 0
     }
 
-    /// Whether its chunks are instantiated, be it by the page or by a script's `init()`.
+    /// Returns whether this split point's chunks have been instantiated, either by the page or by a script
+    /// that called `init()`.
     pub fn is_linked(self) -> bool {
         !cfg!(feature = "split") || is_linked(self.name())
     }
 
-    /// Waits until it is loaded, however many tries that takes.
+    /// Loads this split point, waiting through any retries.
     pub async fn load(self) {
         if self.is_loaded() {
             return;
@@ -127,7 +132,8 @@ split! { step:
 }
 
 split! { session:
-    /// Lets every scene be found. For the exports, whose callers load the chunks themselves.
+    /// Registers all scenes for lookup. The JavaScript exports need it, because their callers load the chunks
+    /// themselves.
     pub fn provide_all_scenes() {
         loaded::provide(CATALOGUE);
     }

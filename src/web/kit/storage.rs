@@ -1,10 +1,10 @@
-//! The session between two visits: one record a tab in the browser's storage, so that nothing is lost on reload
-//! and two tabs never overwrite each other.
+//! Persists the session in browser storage. Each tab has its own record, so a reload loses nothing and tabs
+//! never overwrite each other.
 //!
-//! A tab has an identity in its own session storage, and a lock of that name for as long as it is open. A new
-//! tab adopts the last session that no open tab holds. What cannot be read is set aside under another name,
-//! never thrown away. Where the storage is full or refused, the record is kept in the browser's history, which outlives a
-//! reload. Must not know what a session is: it is text here.
+//! A tab keeps its ID in session storage, and holds a lock with that name while it is open. A new tab adopts
+//! the latest session that no open tab holds. An unreadable record is moved to a backup key rather than
+//! deleted. If storage is full or blocked, the record goes into the browser's history entry, which survives a
+//! reload. Must not depend on the session's format, which is opaque text here.
 
 mod writes;
 
@@ -20,21 +20,22 @@ use self::writes::{Area, write};
 use crate::kit::prelude::window;
 use crate::kit::{entry, frame, locks, scorm};
 
-/// The records, each behind the identity of its tab. The locks have the same names.
+/// Key prefix of session records, followed by the tab's ID. Each tab's lock has the same name as its record.
 const RECORD: &str = "lightcone-session-";
-/// How the name of a record goes on whose tab is a frame of another page.
+/// Prefix of the tab ID for a page that runs in an iframe.
 const OF_FRAME: &str = "frame-";
-/// Sessions that were opened from a link, behind a short name of it.
+/// Key prefix of sessions that were opened from a link, followed by a hash of the link.
 const OF_LINK: &str = "lightcone-link-";
-/// Records that could not be read.
+/// Key prefix of the backups of unreadable session records.
 const ASIDE: &str = "lightcone-set-aside-";
-/// The identity of a tab, in its own storage.
+/// Session storage key of the tab's ID.
 const TAB: &str = "lightcone-tab";
-/// What a bug left for the next start, in the tab's own storage.
+/// Session storage key of the crash note that a panic leaves for the next page load.
 const BUG: &str = "lightcone-bug";
-/// How many records are kept of tabs that are closed. The oldest go first.
+/// Number of recent session records retained. Older ones are deleted unless their tab is still open.
 const MAX_RECORDS: usize = 16;
-/// How the names of the settings begin that all attempts of a learner share. Any other setting is work on one attempt.
+/// Name prefixes of the settings that all of a learner's SCORM attempts share. Every other setting belongs to
+/// one attempt.
 const OF_LEARNER: [&str; 10] = [
     "theme",
     "single-keys",
@@ -50,17 +51,17 @@ const OF_LEARNER: [&str; 10] = [
 
 thread_local! {
     static RECORD_NAME: RefCell<Option<String>> = const { RefCell::new(None) };
-    /// How the keys of settings begin.
+    /// The prefix of every setting's storage key.
     static SETTINGS: String = format!("lightcone-{}", scorm::learner_scope());
-    /// What follows that in the keys of a learner's work.
+    /// The part of a storage key, after `SETTINGS`, that identifies the current SCORM attempt.
     static ATTEMPT: RefCell<String> = RefCell::new(scorm::attempt_scope());
-    /// How the keys of a tab's texts end, so that the embedded frames of one page do not share them.
+    /// The suffix of per-tab storage keys, which separates several embedded frames on one page.
     static OF_EMBEDDED: String =
         if frame::is_embedded() && !scorm::is_package() { tab_name() } else { String::new() };
 }
 
-/// The name under which this tab's identity is kept. The frames of a page share one storage, so that each has its
-/// identity by what it was opened with.
+/// Returns the storage key of this tab's ID. The iframes of a page share session storage, so their keys
+/// include their URLs.
 fn tab_name() -> String {
     match frame::is_framed() {
         true => format!("{TAB}-{}", window().location().href().unwrap_or_default()),
@@ -68,34 +69,34 @@ fn tab_name() -> String {
     }
 }
 
-/// What a tab finds when it starts.
+/// The saved state that a tab finds on startup.
 #[derive(Debug, Default)]
 pub struct Found {
-    /// Its record from last time.
+    /// The previously saved session, if any.
     pub record: Option<Record>,
-    /// Where it stood when a bug stopped it, if that is how it ended.
+    /// The crash note, if the previous page load ended in a panic.
     pub bug: Option<BugNote>,
 }
 
-/// A session that is stored.
+/// A saved session with its metadata.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Record {
-    /// When it was stored, in milliseconds since 1970, to find the last one.
+    /// The time of saving, in milliseconds since the Unix epoch. Used to find the latest record.
     pub at: f64,
-    /// Whether its tab was closed properly. Believed only where the browser has no locks.
+    /// Whether the session's tab closed normally. Used only if Web Locks are unavailable.
     pub is_closed: bool,
-    /// The link that it was opened from, if it was opened from one.
+    /// The link from which the session was opened, or an empty string.
     pub link: String,
-    /// The session.
+    /// The serialised session.
     pub text: String,
 }
 
-/// What a bug leaves for the next start.
+/// A note about a panic, saved for the next page load.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BugNote {
-    /// How many bugs there were in a row without a good message between.
+    /// The number of consecutive panics with no successfully handled message in between.
     pub times: u32,
-    /// The last good turn.
+    /// The last simulation turn that completed before the panic.
     pub turn: u64,
 }
 
@@ -113,8 +114,8 @@ impl Record {
     }
 }
 
-/// Gives this tab its identity, and finds what it left last time. A tab that `brings_link` adopts nobody's
-/// session, since it shows what the link holds.
+/// Assigns this tab's ID and loads its saved state. If `brings_link` is set, the tab shows the link's
+/// contents and does not adopt a closed tab's session.
 pub async fn find(brings_link: bool) -> Found {
     let tab = tab_name();
     writes::resume();
@@ -127,7 +128,7 @@ pub async fn find(brings_link: bool) -> Found {
         Some(name) => {
             let record = local.get_item(&name).ok().flatten();
             match locks::take(&name).await {
-                // A duplicated tab begins where the other stands, and goes on by itself.
+                // A duplicated tab starts from the original's state and continues independently.
                 Some(false) => (fresh_name(), record),
                 Some(true) | None => (name, record),
             }
@@ -140,7 +141,7 @@ pub async fn find(brings_link: bool) -> Found {
     locks::take(&name).await;
     write(&own, &tab, name.strip_prefix(RECORD).unwrap_or_default());
     found.record = record.map(|stored| {
-        // What is no record at all is still what was left here, and is judged as a session.
+        // Treat a malformed record as session text, so that the caller validates it like any other.
         let unreadable = || Record { at: 0.0, is_closed: true, link: String::new(), text: stored.clone() };
         Record::read(&stored).unwrap_or_else(unreadable)
     });
@@ -153,12 +154,12 @@ pub async fn find(brings_link: bool) -> Found {
     found
 }
 
-/// Whether the browser stores nothing for this page.
+/// Returns whether the browser denies this page access to local or session storage.
 pub fn is_blocked() -> bool {
     local().is_none() || own().is_none()
 }
 
-/// Whether other tabs have the page open. Frames of other pages are not what a person would call tabs.
+/// Returns whether the page is also open in another tab. Iframes do not count as tabs.
 pub async fn is_elsewhere() -> bool {
     let own = RECORD_NAME.with_borrow(Clone::clone);
     let is_tab = |held: &String| {
@@ -168,12 +169,12 @@ pub async fn is_elsewhere() -> bool {
     !frame::is_framed() && locks::held().await.iter().any(is_tab)
 }
 
-/// Whether this tab's record is in the browser's history, because the storage was full or refused.
+/// Returns whether this tab's session is saved in the browser history because storage was full or blocked.
 pub fn has_record_in_history() -> bool {
     entry::item(RECORD).is_some()
 }
 
-/// The newest record that no open tab holds.
+/// Claims the newest session record that no open tab holds, and returns its key and value.
 async fn adopt(local: &Storage) -> Option<(String, String)> {
     for (name, stored) in records(local) {
         let is_free = match locks::take(&name).await {
@@ -187,14 +188,14 @@ async fn adopt(local: &Storage) -> Option<(String, String)> {
     None
 }
 
-/// All records, newest first.
+/// Returns the key and value of every session record, newest first.
 fn records(local: &Storage) -> Vec<(String, String)> {
     let names = (0..local.length().unwrap_or(0)).filter_map(|place| local.key(place).ok().flatten());
     let mut found = BTreeMap::new();
     for name in names.filter(|name| name.starts_with(RECORD)) {
         if let Some(stored) = local.get_item(&name).ok().flatten() {
             let at = Record::read(&stored).map_or(0.0, |record| record.at);
-            // Ordered by the time first, in as many digits for each, and by the name where times are equal.
+            // Sort by the zero-padded time, then by name.
             found.insert(format!("{:016} {name}", at as u64), stored);
         }
     }
@@ -203,8 +204,8 @@ fn records(local: &Storage) -> Vec<(String, String)> {
     found.into_iter().rev().map(|(ordered, stored)| (bare(ordered), stored)).collect()
 }
 
-/// Forgets the oldest records of closed tabs when there are too many, so that tabs that were closed years ago do
-/// not fill the storage.
+/// Deletes the records of closed tabs beyond the newest `MAX_RECORDS`, so that old sessions do not fill the
+/// storage.
 async fn prune(local: &Storage) {
     let all = records(local);
     if all.len() <= MAX_RECORDS {
@@ -216,7 +217,8 @@ async fn prune(local: &Storage) {
     }
 }
 
-/// Stores this tab's session. If the browser refuses, what was stored before is still there, and a reload finds the session.
+/// Saves this tab's session. If the write fails, the old record stays intact and the session goes into the
+/// history entry, so it survives a reload.
 pub fn keep(link: &str, text: String, is_closed: bool) {
     let record = Record { at: js_sys::Date::now(), is_closed, link: link.to_owned(), text }.write();
     let Some(local) = local() else { return entry::set_item(RECORD, &record) };
@@ -230,7 +232,8 @@ pub fn keep(link: &str, text: String, is_closed: bool) {
     writes::retry();
 }
 
-/// Puts a record that could not be read under another name. What was set aside before gives way to it.
+/// Removes this tab's unreadable record and saves `text` under a backup key, replacing the tab's previous
+/// backup.
 pub fn set_aside(text: &str) {
     let Some(local) = local() else { return };
     let name = RECORD_NAME.with_borrow(Clone::clone).unwrap_or_default();
@@ -239,7 +242,8 @@ pub fn set_aside(text: &str) {
     write(&local, &format!("{ASIDE}{tab}"), text);
 }
 
-/// Stores where a session stands that was opened from a link, so that the link leads there again. The oldest go first.
+/// Saves a session that was opened from `link`, so that opening the link again resumes it. The oldest such
+/// sessions are evicted.
 pub fn keep_of_link(link: &str, text: &str) {
     let Some(local) = local() else { return };
     let stored = format!("{:015}\n{text}", js_sys::Date::now() as u64);
@@ -250,7 +254,7 @@ pub fn keep_of_link(link: &str, text: &str) {
     let kept = names.filter(|name| name.starts_with(OF_LINK));
     let mut kept: Vec<(String, String)> =
         kept.filter_map(|name| Some((local.get_item(&name).ok()??, name))).collect();
-    // The time stands first, in as many digits for each.
+    // Each value starts with a zero-padded time, so this sorts by age.
     kept.order();
     let many = kept.len().saturating_sub(MAX_RECORDS);
     for (_, name) in kept.into_iter().take(many) {
@@ -258,20 +262,20 @@ pub fn keep_of_link(link: &str, text: &str) {
     }
 }
 
-/// Where the session stood that was opened from a link, if it is still kept.
+/// Returns the saved session that was opened from `link`, if it is still stored.
 pub fn of_link(link: &str) -> Option<String> {
     let stored = local()?.get_item(&link_name(link)).ok()??;
     stored.split_once('\n').map(|(_, text)| text.to_owned())
 }
 
-/// Forgets where the session stood that was opened from a link.
+/// Deletes the saved session that was opened from `link`.
 pub fn forget_of_link(link: &str) {
     if let Some(local) = local() {
         let _ = local.remove_item(&link_name(link));
     }
 }
 
-/// A short name for a link of any length.
+/// Returns a fixed-length storage key for `link`.
 fn link_name(link: &str) -> String {
     format!("{OF_LINK}{:016x}", checksum(link))
 }
@@ -287,7 +291,7 @@ fn setting_key(name: &str) -> String {
     SETTINGS.with(|start| [start, &attempt, name].concat())
 }
 
-/// Calls `read` with the settings of another attempt in place of this one's.
+/// Calls `read` with the settings temporarily switched to the SCORM attempt `scope`.
 pub fn in_attempt<T>(scope: &str, read: impl FnOnce() -> T) -> T {
     let own = ATTEMPT.replace(scope.to_owned());
     let result = read();
@@ -295,12 +299,12 @@ pub fn in_attempt<T>(scope: &str, read: impl FnOnce() -> T) -> T {
     result
 }
 
-/// A small setting of this browser, such as the theme.
+/// Returns a stored setting, such as the theme.
 pub fn setting(name: &str) -> Option<String> {
     Area::Shared.get(&setting_key(name))
 }
 
-/// Stores a small setting, if the browser lets us; until the tab is closed where it does not.
+/// Stores a setting. If the browser rejects the write, the value lasts until the tab is closed.
 pub fn set_setting(name: &str, value: &str) {
     Area::Shared.set(&setting_key(name), value);
 }
@@ -314,17 +318,17 @@ fn tab_key(name: &str) -> String {
     OF_EMBEDDED.with(|frame| setting_key(name) + frame)
 }
 
-/// A text of this tab alone, which outlives a reload.
+/// Returns a value that is private to this tab and survives a reload.
 pub fn of_tab(name: &str) -> Option<String> {
     Area::Tab.get(&tab_key(name))
 }
 
-/// Stores a text of this tab alone.
+/// Stores a value that is private to this tab.
 pub fn set_of_tab(name: &str, value: &str) {
     Area::Tab.set(&tab_key(name), value);
 }
 
-/// The names of the settings that begin with `prefix`, without it.
+/// Returns the names of the settings that start with `prefix`, with the prefix removed.
 pub fn names(prefix: &str) -> Vec<String> {
     let all = local().map_or_else(entry::all, Into::into);
     let keys = all.dyn_ref::<js_sys::Object>().map(js_sys::Object::keys).unwrap_or_default();
@@ -338,7 +342,7 @@ pub fn names(prefix: &str) -> Vec<String> {
     keys.iter().filter_map(|key| Some(key.strip_prefix(&start)?.to_owned())).collect()
 }
 
-/// Notes for the next start that a bug stopped this one, and says how many there were in a row.
+/// Records a panic for the next page load. Returns the number of consecutive panics.
 pub fn note_bug(turn: u64) -> u32 {
     let Some(own) = own() else { return 1 };
     let times = bug_note(&own).map_or(0, |note| note.times).saturating_add(1);
@@ -346,14 +350,15 @@ pub fn note_bug(turn: u64) -> u32 {
     times
 }
 
-/// All is well again.
+/// Clears the note about previous panics.
 pub fn forget_bug() {
     if let Some(own) = own() {
         let _ = own.remove_item(BUG);
     }
 }
 
-/// Sets this tab's record aside, so that the next start begins afresh: for a bug that comes back at once.
+/// Moves this tab's session to a backup key, so that the next page load starts afresh. Used when a panic
+/// recurs immediately.
 pub fn set_record_aside() {
     let name = RECORD_NAME.with_borrow(Clone::clone).unwrap_or_default();
     if let Some(text) = local().and_then(|local| local.get_item(&name).ok().flatten()) {
@@ -367,20 +372,20 @@ fn bug_note(own: &Storage) -> Option<BugNote> {
     Some(BugNote { times: times.parse().ok()?, turn: turn.parse().ok()? })
 }
 
-/// The storage that all tabs share. A browser may forbid even to ask for it.
+/// Returns the local storage, which all tabs share, or `None` if the browser denies access.
 fn local() -> Option<Storage> {
     window().local_storage().ok().flatten()
 }
 
-/// The storage of this tab alone.
+/// Returns this tab's session storage, or `None` if the browser denies access.
 fn own() -> Option<Storage> {
     window().session_storage().ok().flatten()
 }
 
-/// A name that no other tab has.
+/// Generates a unique record key for this tab.
 fn fresh_name() -> String {
     let mut bytes = [0; 8];
-    // Without chance the time must do: two tabs that open in the same microsecond are one person's mistake.
+    // Without a random source, fall back to the time. Two tabs are unlikely to open at the same instant.
     let id = match getrandom::fill(&mut bytes) {
         Ok(()) => u64::from_le_bytes(bytes),
         Err(_) => (js_sys::Date::now() * 1_000.0) as u64,

@@ -1,4 +1,4 @@
-//! The long texts: Markdown and plain files beside the page, asked for when they are shown, and kept.
+//! Fetches the site's Markdown and plain text files on demand, and caches them.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -14,10 +14,11 @@ use crate::kit::loader;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
-/// How long to wait before a text is asked for again that did not come.
+/// Delay before a failed fetch is retried.
 const RETRY_AFTER: Duration = Duration::from_secs(1);
 
-/// The files whose programs are the sandbox's examples. An edition stands for a lesson whose present programs are cut to its pictures.
+/// The lesson files that supply the sandbox's example programs. An archived edition is used where the current
+/// lesson's programs are tailored to its pictures.
 pub const GALLERY: [&str; 6] = [
     "editions/d223fa9d/gossip.md",
     "editions/d223fa9d/crdts.md",
@@ -31,10 +32,12 @@ thread_local! {
     static KEPT: RefCell<BTreeMap<String, String>> = RefCell::default();
 }
 
-/// A text, by its place beside the page, or its translation. If it does not come it is asked for once more.
+/// Fetches a text file by its path relative to the page, preferring its translation. A failed request is
+/// retried once.
 ///
 /// # Errors
-/// One sentence without its end, when it does not come the second time either.
+///
+/// If the retry also fails, returns the reason as a sentence without a full stop.
 pub async fn fetch(place: &str) -> Result<String, String> {
     if let Some(text) = KEPT.with_borrow(|kept| kept.get(place).cloned()) {
         return Ok(text);
@@ -54,7 +57,8 @@ pub async fn fetch(place: &str) -> Result<String, String> {
     Ok(text)
 }
 
-/// A text that need not exist. Some servers answer with the page for any file that they lack.
+/// Fetches an optional text file. An HTML response counts as missing, because some servers return the main
+/// page for any unknown path.
 pub async fn if_there(place: &str) -> Option<String> {
     if let Some(text) = KEPT.with_borrow(|kept| kept.get(place).cloned()) {
         return Some(text);
@@ -67,7 +71,7 @@ pub async fn if_there(place: &str) -> Option<String> {
     Some(text)
 }
 
-/// Fetches these texts one by one, up to the first failure. Returns whether all came.
+/// Fetches the given files one at a time, stopping at the first failure. Returns whether all succeeded.
 pub async fn prefetch(places: Vec<String>) -> bool {
     for place in places {
         if fetch(&place).await.is_err() {
@@ -96,7 +100,8 @@ async fn load(place: &str) -> Result<String, String> {
     Ok(lightcone_course::lesson::decode(&bytes))
 }
 
-/// Teachers edit texts without a new build, so a cached copy is checked with the server.
+/// Starts a fetch that revalidates any cached copy, because teachers can edit the files without rebuilding
+/// the site.
 fn request(address: &str) -> Result<js_sys::Promise, JsValue> {
     if let Some(answer) = loader::early(address) {
         return Ok(answer);
@@ -106,7 +111,7 @@ fn request(address: &str) -> Result<js_sys::Promise, JsValue> {
     fetch.call2(&window(), &address.into(), &options).map(JsCast::unchecked_into)
 }
 
-/// Waits for so long.
+/// Sleeps asynchronously for `time`.
 pub async fn rest(time: Duration) {
     let promise = js_sys::Promise::new(&mut |done, _| {
         set_timeout(move || drop(done.call0(&JsValue::NULL)), time);
@@ -114,14 +119,16 @@ pub async fn rest(time: Duration) {
     let _ = JsFuture::from(promise).await;
 }
 
-/// What tells the browser's cache one build's files from another's, where their names never change.
+/// Returns the cache-busting query string for this build, for files whose names do not change between builds.
 pub fn build() -> String {
     let name = document().query_selector("meta[name=lightcone-build]").ok().flatten();
     name.and_then(|name| name.get_attribute("content")).map_or_else(String::new, |name| format!("?{name}"))
 }
 
-/// Markdown as HTML for a dialog: without its title, which the dialog has, and with headings below the dialog's own.
-/// It may come from a translator, so it is sanitised as a lesson is.
+/// Converts Markdown to HTML for a dialog. It drops the title, which the dialog shows itself, and turns all
+/// headings into `h3`.
+///
+/// The text may come from a translator, so it is sanitised like a lesson.
 pub fn html(markdown: &str) -> String {
     let (first, rest) = markdown.split_once('\n').unwrap_or((markdown, ""));
     let is_titled = first.starts_with("# ") && !rest.contains("\n# ");

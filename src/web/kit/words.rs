@@ -1,11 +1,12 @@
-//! The page's own texts, which `www/start.js` fetches from `words/en.txt` before the program starts.
+//! The page's UI strings, which `www/start.js` fetches from `words/en.txt` before the program starts.
 
-/// The text of this name, or the name if the loaded file lacks it.
+/// Returns the UI string with the key `name`, or the key itself if it is missing.
 pub fn text(name: &'static str) -> &'static str {
     lightcone_words::loaded(name).unwrap_or(name)
 }
 
-/// [`lightcone_words::say!`] for texts that are loaded at run time. A test holds the names against the file.
+/// Looks up a UI string like [`lightcone_words::say!`], but among those loaded at run time. A test checks
+/// that every key exists.
 macro_rules! say {
     ($name:literal) => {
         $crate::kit::words::text($name)

@@ -1,4 +1,4 @@
-//! The page's end of a web worker: starts it, listens to it, and ends it when dropped.
+//! A client that starts a web worker, receives its messages, and terminates it when dropped.
 
 use std::cell::RefCell;
 
@@ -9,25 +9,26 @@ use web_sys::{ErrorEvent, Event, MessageEvent, Worker, WorkerOptions, WorkerType
 
 use crate::kit::{loader, texts};
 
-/// Why a worker gives no answer.
+/// The reason why a web worker failed to reply.
 #[derive(Clone, Copy, Debug)]
 pub enum Loss {
-    /// Its script ran and failed.
+    /// The worker's script threw an error.
     Stopped,
-    /// Its script did not load.
+    /// The worker's script failed to load.
     Absent,
 }
 
 type Listener = Closure<dyn Fn(Event)>;
 
-/// A running worker.
+/// A handle to a running web worker.
 pub struct WorkerClient {
     worker: Worker,
     listener: RefCell<Option<Listener>>,
 }
 
 impl WorkerClient {
-    /// Starts a module beside the page under a name, which may be empty; `None` where the browser refuses.
+    /// Starts a module worker from `script`, a URL relative to the page. `name` may be empty. Returns `None`
+    /// if the browser does not allow it.
     pub fn start(script: &str, name: &str) -> Option<Self> {
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
@@ -36,13 +37,13 @@ impl WorkerClient {
         Some(Self { worker, listener: RefCell::new(None) })
     }
 
-    /// Passes all messages and errors to `hear`, in place of the former listener.
+    /// Passes the worker's messages and errors to `hear`, replacing any previous listener.
     pub fn listen(&self, hear: impl Fn(Result<JsValue, Loss>) + 'static) {
         let listener = Listener::new(move |event: Event| {
             if let Some(message) = event.dyn_ref::<MessageEvent>() {
                 return hear(Ok(message.data()));
             }
-            // The page reports it, so the console need not.
+            // The page reports the error itself, so suppress the console message.
             event.prevent_default();
             loader::check_build();
             hear(Err(if event.is_instance_of::<ErrorEvent>() { Loss::Stopped } else { Loss::Absent }));
@@ -52,7 +53,8 @@ impl WorkerClient {
         self.listener.replace(Some(listener));
     }
 
-    /// The promise of the next message. It is rejected with the text that `why` gives.
+    /// Returns a promise of the worker's next message. If the worker fails, the promise rejects with the text
+    /// that `why` returns.
     pub fn next_message(&self, why: impl Fn(Loss) -> &'static str + Copy + 'static) -> Promise {
         Promise::new(&mut |done: Function, failed: Function| {
             self.listen(move |heard| {
@@ -64,12 +66,12 @@ impl WorkerClient {
         })
     }
 
-    /// Sends a message.
+    /// Sends a message to the worker.
     pub fn post(&self, message: &JsValue) -> Result<(), JsValue> {
         self.worker.post_message(message)
     }
 
-    /// Ends the worker. Nothing more is heard of it.
+    /// Terminates the worker. No further messages or errors are delivered.
     pub fn terminate(&self) {
         self.worker.set_onmessage(None);
         self.worker.set_onerror(None);

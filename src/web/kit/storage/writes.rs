@@ -1,6 +1,8 @@
-//! Every write to the browser's storage. One that fails sets [`is_full`], from which the page shows its notice.
+//! Performs all writes to browser storage. A failed write sets [`is_full`], which makes the page show a
+//! warning.
 //!
-//! A refused setting stays in memory, with a copy in the tab's storage for a reload, and is written once there is room.
+//! A setting that could not be written stays in memory, with a copy in session storage to survive a reload.
+//! It is written once there is space.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -10,10 +12,10 @@ use web_sys::Storage;
 use super::{checksum, local, own};
 use crate::kit::prelude::*;
 
-/// How the keys of those copies begin.
+/// Key prefix for the session storage copies of settings that could not be written.
 const COPY: &str = "refused-";
 
-/// The storage that all tabs share, or that of this tab.
+/// The choice between local storage, which all tabs share, and this tab's session storage.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Area {
     Shared,
@@ -21,14 +23,15 @@ pub(super) enum Area {
 }
 
 thread_local! {
-    /// The keys whose last write has failed.
+    /// The keys whose most recent write failed.
     static FAILED: RefCell<BTreeSet<String>> = RefCell::default();
     static IS_FULL: ArcRwSignal<bool> = ArcRwSignal::new(false);
-    /// Each refused value, behind the [`Area::version`] that it was to replace.
+    /// The values that could not be written, each prefixed with the [`Area::version`] of the value it was
+    /// meant to replace.
     static REFUSED: RefCell<BTreeMap<(Area, String), String>> = RefCell::default();
 }
 
-/// Whether something could not be stored. The calling effect runs again when that changes.
+/// Returns whether any value could not be stored, and subscribes the current effect to changes.
 pub fn is_full() -> bool {
     IS_FULL.with(Get::get)
 }
@@ -45,14 +48,14 @@ fn report(key: &str, is_stored: bool) {
     });
 }
 
-/// Writes a value, and returns whether it is stored.
+/// Writes a value to `storage`. Returns whether it succeeded.
 pub(super) fn write(storage: &Storage, key: &str, value: &str) -> bool {
     let is_stored = storage.set_item(key, value).is_ok();
     report(key, is_stored);
     is_stored
 }
 
-/// Takes over the settings that were refused before a reload.
+/// Restores and retries the writes that failed before the page was reloaded.
 pub(super) fn resume() {
     let Some(own) = own() else { return };
     for name in (0..own.length().unwrap_or(0)).filter_map(|place| own.key(place).ok().flatten()) {
@@ -63,7 +66,7 @@ pub(super) fn resume() {
     retry();
 }
 
-/// Tries the refused settings again.
+/// Retries the settings that could not be written.
 pub(super) fn retry() {
     for (area, key) in REFUSED.with_borrow(|all| Vec::from_iter(all.keys().cloned())) {
         match area.refused(&key) {
@@ -73,7 +76,7 @@ pub(super) fn retry() {
     }
 }
 
-/// The keys of the refused settings that all tabs should share.
+/// Returns the keys of the settings that could not be written to local storage.
 pub(super) fn refused_keys() -> Vec<String> {
     REFUSED.with_borrow(|all| all.keys().filter(|it| it.0 == Area::Shared).map(|it| it.1.clone()).collect())
 }
@@ -87,12 +90,12 @@ impl Area {
         self.storage().map_or_else(|| crate::kit::entry::item(key), |it| it.get_item(key).ok().flatten())
     }
 
-    /// A line that changes with the stored value.
+    /// Returns a checksum of the value stored under `key`, followed by a newline.
     fn version(self, key: &str) -> String {
         format!("{:x}\n", checksum(&self.stored(key).unwrap_or_default()))
     }
 
-    /// The refused value, unless another tab has stored one since.
+    /// Returns the pending value of a failed write to `key`, unless another tab has changed the key since.
     fn refused(self, key: &str) -> Option<String> {
         let refused = REFUSED.with_borrow(|all| all.get(&(self, key.to_owned())).cloned())?;
         refused.strip_prefix(&self.version(key)).map(str::to_owned)
@@ -118,7 +121,7 @@ impl Area {
         }
         let refused = self.version(key) + value;
         if let Some(own) = own().filter(|_| self == Self::Shared) {
-            // The failure is reported already.
+            // The failure has already been reported.
             let _ = own.set_item(&[COPY, key].concat(), &refused);
         }
         REFUSED.with_borrow_mut(|all| all.insert((self, key.to_owned()), refused));
