@@ -1,4 +1,4 @@
-//! Types, and how they are worked out from what is known (unification).
+//! Types of the interpreted language, and type inference by unification.
 
 use std::fmt;
 use std::sync::Arc;
@@ -6,40 +6,41 @@ use std::sync::Arc;
 use crate::builtin::{FLOAT, FLOAT32, short};
 use crate::diagnostic::{Diagnostic, Spot};
 
-/// How many parts a type may have when it is written out. Each `let b = (a, a);` doubles them.
+/// Maximum number of nodes in a fully expanded type. Without a limit, each `let b = (a, a);` would double the
+/// size.
 pub const MAX_TYPE_PARTS: usize = 500;
 
-/// The refusal of a type with more parts.
+/// Returns the error for a type that exceeds `MAX_TYPE_PARTS`.
 pub(crate) fn too_large(at: Spot) -> Diagnostic {
     Diagnostic::reading(at, format!("this type has more than {MAX_TYPE_PARTS} parts, and that is the most"))
         .help("use a `Vec` or a struct instead of nested tuples; a type that holds itself needs a struct")
 }
 
-/// What a type, a function or a field is called.
+/// The name of a type, function or field.
 pub(crate) type Name = Arc<str>;
 
-/// A type as rustc writes it. What the standard library defines is `Named`, as the learner's own types are.
+/// A Rust type. Both standard library types and user-defined types are represented as `Named`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Ty {
     Int(Int),
     Bool,
     Str,
-    /// Of what never has a value, such as `return`.
+    /// The never type `!`, of diverging expressions such as `return`.
     Never,
     Tuple(Vec<Ty>),
     Named(Name, Vec<Ty>),
     Ref(bool, Box<Ty>),
     Slice(Box<Ty>),
     Array(Box<Ty>, usize),
-    /// A closure or a function.
+    /// A closure or function type: the parameter types and the return type.
     Fn(Vec<Ty>, Box<Ty>),
-    /// A type parameter, within the function that has it.
+    /// A type parameter, as seen inside the generic function that declares it.
     Param(Name),
-    /// Not known yet.
+    /// An inference variable, identified by its index.
     Var(usize),
 }
 
-/// The whole numbers.
+/// A primitive integer type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Int {
     I8,
@@ -52,7 +53,8 @@ pub(crate) enum Int {
     U32,
     U64,
     Usize,
-    /// What `Duration::as_millis` gives. A text cannot name it, and it has only 126 bits here.
+    /// The return type of `Duration::as_millis`. Programs cannot name it, and it has only 126 bits in the
+    /// interpreter.
     U128,
 }
 
@@ -74,7 +76,7 @@ impl Int {
         Self::ALL.iter().find(|(it, _)| *it == name).map(|(_, int)| *int)
     }
 
-    /// How many bits it has. `usize` has 64 everywhere, so that a run is the same on every machine.
+    /// Returns the type's width in bits. `usize` always has 64, so that runs are identical on every platform.
     pub(crate) fn bits(self) -> u32 {
         match self {
             Self::I8 | Self::U8 => 8,
@@ -101,7 +103,7 @@ impl Int {
         self.min() <= value && value <= self.max()
     }
 
-    /// The value with the bits that do not fit cut off, as `as` does it.
+    /// Truncates `value` to this integer type, as an `as` cast does.
     pub(crate) fn wrap(self, value: i128) -> i128 {
         let kept = value & ((1 << self.bits()) - 1);
         if kept > self.max() { kept - (1 << self.bits()) } else { kept }
@@ -121,7 +123,7 @@ impl Ty {
         Self::Ref(is_mutable, Box::new(self))
     }
 
-    /// Whether it is the named type.
+    /// Returns whether this is the `Named` type called `name`.
     pub(crate) fn is(&self, name: &str) -> bool {
         matches!(self, Self::Named(it, _) if **it == *name)
     }
@@ -130,12 +132,12 @@ impl Ty {
         self.is(FLOAT) || self.is(FLOAT32)
     }
 
-    /// The nearest number that this float type holds.
+    /// Rounds `number` to the precision of this float type.
     pub(crate) fn rounded(&self, number: f64) -> f64 {
         if self.is(FLOAT32) { f64::from(number as f32) } else { number }
     }
 
-    /// What stands behind all references and boxes.
+    /// Returns the type that remains after stripping all outer references and boxes.
     pub(crate) fn pointee(&self) -> &Self {
         match self {
             Self::Ref(_, to) => to.pointee(),
@@ -144,7 +146,7 @@ impl Ty {
         }
     }
 
-    /// The same type with each part changed.
+    /// Rebuilds the type, replacing each component for which `change` returns `Some`.
     pub(crate) fn map(&self, change: &mut impl FnMut(&Self) -> Option<Self>) -> Self {
         if let Some(changed) = change(self) {
             return changed;
@@ -163,7 +165,8 @@ impl Ty {
         }
     }
 
-    /// How many parts it has, itself included; `of_var` tells that of a variable.
+    /// Returns the number of nodes in the type's tree, including the root. `of_var` gives the size of an
+    /// inference variable.
     pub(crate) fn size(&self, of_var: &mut dyn FnMut(usize) -> usize) -> usize {
         let (list, last) = match self {
             Self::Var(var) => return of_var(*var),
@@ -175,7 +178,7 @@ impl Ty {
         list.iter().chain(last).fold(1, |sum, part| sum.saturating_add(part.size(of_var)))
     }
 
-    /// Whether `test` is true of it or of a part of it.
+    /// Returns whether `test` is true for this type or any type nested in it.
     pub(crate) fn any(&self, test: &mut impl FnMut(&Self) -> bool) -> bool {
         let (list, last) = match self {
             Self::Tuple(parts) | Self::Named(_, parts) => (parts.as_slice(), None),
@@ -183,7 +186,7 @@ impl Ty {
             Self::Fn(params, out) => (params.as_slice(), Some(&**out)),
             _ => (&[][..], None),
         };
-        // Callers count on every part being tested.
+        // Do not short-circuit: callers rely on `test` visiting every component.
         let found = test(self);
         list.iter().chain(last).fold(found, |found, part| part.any(test) | found)
     }
@@ -238,19 +241,19 @@ impl fmt::Display for Ty {
     }
 }
 
-/// What is known of the types that are not written down.
+/// The state of type inference: what is known about each inference variable.
 #[derive(Default)]
 pub(crate) struct Infer {
-    /// No variable stands for more than [`MAX_TYPE_PARTS`] parts.
+    /// The state of each inference variable. None expands to more than [`MAX_TYPE_PARTS`] nodes.
     vars: Vec<Known>,
-    /// Whether a unification failed for that reason.
+    /// Whether a unification has failed because it would have exceeded the type size limit.
     has_overflowed: bool,
 }
 
 #[derive(Clone)]
 enum Known {
     Nothing,
-    /// It is a whole number, such as `1`.
+    /// Some integer type that is not yet determined, as for the literal `1`.
     Number,
     All(Ty),
 }
@@ -266,7 +269,7 @@ impl Infer {
         Ty::Var(self.vars.len() - 1)
     }
 
-    /// The type as far as its outermost part is known.
+    /// Resolves inference variables at the top level of `ty` only.
     pub(crate) fn look(&self, ty: &Ty) -> Ty {
         let mut ty = ty.clone();
         while let Ty::Var(var) = ty {
@@ -278,7 +281,7 @@ impl Infer {
         ty
     }
 
-    /// The type with all that is known of its parts.
+    /// Resolves all bound inference variables in `ty`, recursively.
     pub(crate) fn full(&self, ty: &Ty) -> Ty {
         ty.map(&mut |it| match self.look(it) {
             Ty::Var(var) => Some(Ty::Var(var)),
@@ -287,22 +290,22 @@ impl Infer {
         })
     }
 
-    /// The same when all has been read: a number of which nothing more is known is an `i32`.
+    /// Resolves `ty` after inference has finished, defaulting undetermined integer types to `i32`.
     pub(crate) fn done(&self, ty: &Ty) -> Ty {
         self.full(ty).map(&mut |it| self.is_open_number(it).then_some(Ty::Int(Int::I32)))
     }
 
-    /// Whether it is a number of which the kind is not known yet.
+    /// Returns whether `ty` is an integer whose exact type is not yet inferred.
     pub(crate) fn is_open_number(&self, ty: &Ty) -> bool {
         matches!(self.look(ty), Ty::Var(var) if matches!(self.vars[var], Known::Number))
     }
 
-    /// Whether it is or may be a whole number.
+    /// Returns whether `ty` is an integer type, whether or not its exact type is inferred yet.
     pub(crate) fn is_number(&self, ty: &Ty) -> bool {
         matches!(self.look(ty), Ty::Int(_)) || self.is_open_number(ty)
     }
 
-    /// How a message names it.
+    /// Formats `ty` for an error message.
     pub(crate) fn show(&self, ty: &Ty) -> String {
         if self.is_open_number(ty) {
             return "{integer}".to_owned();
@@ -311,7 +314,7 @@ impl Infer {
         self.full(ty).map(&mut { number }).to_string()
     }
 
-    /// Makes both the same type, or says that they cannot be.
+    /// Unifies two types. Returns `false` if they are incompatible.
     pub(crate) fn unify(&mut self, a: &Ty, b: &Ty) -> bool {
         let (a, b) = (self.look(a), self.look(b));
         match (&a, &b) {
@@ -319,7 +322,8 @@ impl Infer {
             (Ty::Var(var), other) | (other, Ty::Var(var)) => {
                 let is_number = matches!(self.vars[*var], Known::Number);
                 if is_number && !self.is_number(other) {
-                    // `b` may be the variable that knows less.
+                    // The other side may be an unconstrained variable, which is then bound to the integer
+                    // variable.
                     let Ty::Var(open) = other else { return false };
                     self.vars[*open] = Known::All(Ty::Var(*var));
                     return true;
@@ -339,7 +343,8 @@ impl Infer {
         }
     }
 
-    /// Lets a variable stand for a type, unless that makes any variable too large.
+    /// Binds the inference variable `var` to `ty`. Returns `false`, without binding, if any variable would
+    /// exceed the type size limit.
     fn bind(&mut self, var: usize, ty: &Ty) -> bool {
         let before = std::mem::replace(&mut self.vars[var], Known::All(ty.clone()));
         if ty.size(&mut |_| 1) == 1 {
@@ -354,21 +359,23 @@ impl Infer {
         fits
     }
 
-    /// The parts of a variable; `sizes` remembers them, with 0 for unknown.
+    /// Returns the size of the expanded type of inference variable `var`. `sizes` caches the results, with 0
+    /// meaning not yet computed.
     fn size_of(&self, mut var: usize, sizes: &mut [usize]) -> usize {
         while let Known::All(Ty::Var(next)) = self.vars[var] {
             var = next;
         }
         let Known::All(ty) = &self.vars[var] else { return 1 };
         if sizes[var] == 0 {
-            // A variable that is met again meanwhile holds itself.
+            // If the recursion reaches this variable again, its type is cyclic and therefore infinite.
             sizes[var] = usize::MAX;
             sizes[var] = ty.size(&mut |inner| self.size_of(inner, sizes));
         }
         sizes[var]
     }
 
-    /// Refuses a type with too many parts, or the first expression after a unification that would have made one.
+    /// Fails if `ty` exceeds the type size limit, or if a unification has hit that limit since the last
+    /// check.
     pub(crate) fn check_size(
         &mut self,
         ty: Option<&Ty>,
@@ -406,7 +413,7 @@ mod tests {
                 repeated(times, |n, m| format!("let a{n} = (a{m}, a{m}); "))
             )
         };
-        // 255 parts, and 511.
+        // Six doublings give 255 nodes, and seven give 511.
         assert!(Program::read(&pairs(6)).is_ok());
         let options = repeated(40, |n, _| format!("let mut a{n} = None; "));
         for text in [
@@ -421,7 +428,7 @@ mod tests {
                 "type A0 = u8; {} fn f(a: A40) {{}}",
                 repeated(40, |n, m| format!("type A{n} = (A{m}, A{m}); "))
             ),
-            // The innermost type is known last.
+            // The innermost type is inferred last.
             format!(
                 "fn f() {{ let mut a0 = None; {options} {} }}",
                 repeated(40, |n, m| format!("a{m} = Some((a{n}, a{n})); "))

@@ -1,6 +1,6 @@
-//! Values as the running program has them: owned trees, and references that are paths into them.
+//! Run-time values: owned trees, and references represented as paths into them.
 //!
-//! A value that holds no reference can be cloned, compared, shown and kept, so a node's memory is plain data.
+//! A value without references can be cloned, compared, displayed and stored, so a node's state is plain data.
 
 use std::cmp::Ordering;
 use std::time::Duration;
@@ -8,54 +8,56 @@ use std::time::Duration;
 use crate::iter::Iter;
 use crate::machine::TypeArguments;
 
-/// A value of the learner's program.
+/// A run-time value of the interpreted program.
 #[derive(Clone, Debug, Default)]
 pub enum Value {
-    /// It was moved away, or is not set yet.
+    /// A placeholder for a value that has been moved or is not yet initialised.
     #[default]
     Gone,
-    /// A whole number of any kind, the code of a `char`, or the nanoseconds of a `Duration`.
+    /// An integer of any type, a `char` as its code point, or a `Duration` in nanoseconds.
     Int(i128),
-    /// An `f64`, made by [`Value::float`].
+    /// A floating-point number. Create it with [`Value::float`].
     Float(f64),
-    /// A truth value.
+    /// A `bool`.
     Bool(bool),
     /// A `&str` or a `String`.
     Str(std::sync::Arc<str>),
-    /// A tuple, struct, array, vector, queue, heap, set (in order) or map (pairs in order).
+    /// A tuple, struct, array, vector, queue or heap, a set as its sorted elements, or a map as its sorted
+    /// key-value pairs.
     List(Vec<Value>),
-    /// A variant of an enum, by its place in the declaration, and what it holds. `None` is 0 and `Some` is 1, `Ok` is 0
-    /// and `Err` is 1, `Less` is 0.
+    /// An enum value: the variant's index in declaration order, and its fields. `None`, `Ok` and `Less` have
+    /// index 0; `Some` and `Err` have index 1.
     Variant(u16, Vec<Value>),
     /// A reference.
     #[doc(hidden)]
     Ref(Place),
-    /// An iterator that is under way.
+    /// An iterator with its current state.
     #[doc(hidden)]
     Iter(Box<Iter>),
-    /// A closure: which, the frame it was made in, and what it took along.
+    /// A closure with its captured values.
     #[doc(hidden)]
     Closure(Box<Closure>),
 }
 
-/// A closure that can be called.
+/// A closure at run time: the index of its code, the stack frame that created it, and its captured values.
 #[derive(Clone, Debug)]
 #[doc(hidden)]
 pub struct Closure {
     pub(crate) id: u32,
     pub(crate) frame: u32,
-    /// The call that the frame is of: how many were under way, and its number.
+    /// The call that created the closure, as (index in the call stack, unique call ID).
     pub(crate) made_in: (u16, u32),
-    /// What it took along, in the order of its captures.
+    /// The captured values, in the order of the closure's capture list.
     pub(crate) taken: Vec<Value>,
-    /// Those of the generic function that made it.
+    /// The type arguments of the generic function that created the closure, if any.
     pub(crate) type_arguments: Option<TypeArguments>,
 }
 
-/// How many steps a path may have.
+/// Maximum length of the path of indices in a `Place`.
 const DEPTH: usize = 10;
 
-/// Where a value is: a slot of the stack, and from there which part of which part. It may stand for a stretch of a list.
+/// The location of a value: a stack slot and a path of field or element indices within it. May also denote a
+/// subslice of a list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[doc(hidden)]
 pub struct Place {
@@ -76,7 +78,8 @@ impl Place {
         &self.path[..usize::from(self.length)]
     }
 
-    /// The place of a part, or nothing if that is nested too deeply.
+    /// Returns the location of the field or element with index `part`, or `None` if the path would be too
+    /// long.
     pub(crate) fn part(mut self, part: usize) -> Option<Self> {
         let part = if self.is_stretch { part + usize::from(self.start) } else { part };
         *self.path.get_mut(usize::from(self.length))? = u16::try_from(part).ok()?;
@@ -85,7 +88,7 @@ impl Place {
         Some(self)
     }
 
-    /// A stretch of the list that stands here.
+    /// Returns the location of the subslice `start..end` of the list at this location.
     pub(crate) fn stretch(mut self, start: usize, end: usize) -> Self {
         let first = if self.is_stretch { self.start } else { 0 };
         self.start = first + start as u16;
@@ -96,37 +99,37 @@ impl Place {
 }
 
 impl Value {
-    /// `()`.
+    /// Returns the unit value, `()`.
     #[must_use]
     pub fn unit() -> Self {
         Self::List(Vec::new())
     }
 
-    /// An `Option`.
+    /// Creates an `Option` value.
     #[must_use]
     pub fn option(value: Option<Self>) -> Self {
         value.map_or(Self::Variant(0, Vec::new()), |value| Self::Variant(1, vec![value]))
     }
 
-    /// An `f64`. Every NaN gets the same bits, since platforms differ in them.
+    /// Creates a float value. NaNs are canonicalised, because their bit patterns differ between platforms.
     #[must_use]
     pub fn float(number: f64) -> Self {
         Self::Float(if number.is_nan() { f64::from_bits(0x7ff8 << 48) } else { number })
     }
 
-    /// A `char`.
+    /// Creates a `char` value.
     #[must_use]
     pub fn letter(letter: char) -> Self {
         Self::Int(u32::from(letter).into())
     }
 
-    /// A `Duration`.
+    /// Creates a `Duration` value.
     #[must_use]
     pub fn duration(time: Duration) -> Self {
         Self::Int(time.as_nanos().cast_signed())
     }
 
-    /// The place of its variant; 0 for a struct.
+    /// Returns the variant index of an enum value, or 0 for any other value.
     pub(crate) fn tag(&self) -> u16 {
         if let Self::Variant(tag, _) = self { *tag } else { 0 }
     }
@@ -135,19 +138,19 @@ impl Value {
         Self::Variant((order as i8 + 1) as u16, Vec::new())
     }
 
-    /// A list of whole numbers.
+    /// Creates a list of integers.
     #[must_use]
     pub fn numbers(numbers: &[u64]) -> Self {
         Self::List(numbers.iter().map(|&number| Self::Int(number.into())).collect())
     }
 
-    /// The whole number that it is, if it is one.
+    /// Returns the value as a `u64`, or `None` if it is not an integer in that range.
     #[must_use]
     pub fn number(&self) -> Option<u64> {
         if let Self::Int(value) = self { (*value).try_into().ok() } else { None }
     }
 
-    /// Its parts: of a list, tuple, struct or variant.
+    /// Returns the elements or fields of a list, tuple, struct or enum value. Other values have none.
     #[must_use]
     pub fn parts(&self) -> &[Self] {
         match self {
@@ -163,7 +166,8 @@ impl Value {
         }
     }
 
-    /// Writes it as numbers that no other value of its type has; says whether that can be done.
+    /// Appends an encoding of the value that is unique within its type. Returns `false` if it contains
+    /// something that cannot be encoded, such as a string or reference.
     pub(crate) fn spell(&self, into: &mut Vec<i128>) -> bool {
         match self {
             Self::Int(number) => into.push(*number),
@@ -182,7 +186,7 @@ impl Value {
         true
     }
 
-    /// How many values it is made of, itself included.
+    /// Returns the size of the value: the number of values nested in it, plus one for itself.
     #[must_use]
     pub fn weight(&self) -> usize {
         match self {
@@ -199,13 +203,13 @@ impl Value {
     }
 }
 
-/// The `char` with this code.
+/// Converts a code point to a `char`, or to the replacement character if it is invalid.
 #[must_use]
 pub fn letter(code: i128) -> char {
     u32::try_from(code).ok().and_then(char::from_u32).unwrap_or(char::REPLACEMENT_CHARACTER)
 }
 
-/// Compares what holds no references, and floats by their bits.
+/// Structural equality that does not follow references. Floats are compared by their bits.
 impl PartialEq for Value {
     fn eq(&self, other: &Self) -> bool {
         match (self, other) {
@@ -221,7 +225,7 @@ impl PartialEq for Value {
     }
 }
 
-/// For a run's record: a list in `[…]`, a number as it is.
+/// Formats a value compactly for display in a run, for example `[1 2 3]`.
 impl std::fmt::Display for Value {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {

@@ -1,4 +1,4 @@
-//! Chance for drawn runs: the same for the same seed on every machine.
+//! The random number generator for the judge's random runs. A seed gives the same sequence on every platform.
 
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{Rng, SeedableRng};
@@ -7,7 +7,7 @@ pub(crate) struct Chance(Xoshiro256PlusPlus);
 
 impl Chance {
     pub(crate) fn new(seed: u64) -> Self {
-        // SplitMix64, by which the generator's authors fill its state.
+        // Fill the state with SplitMix64, as the generator's authors do.
         let mut state = [0; 32];
         let mut word = seed;
         for part in state.chunks_exact_mut(8) {
@@ -19,12 +19,13 @@ impl Chance {
         Self(Xoshiro256PlusPlus::from_seed(state))
     }
 
-    /// A number below `end`, which is at least 1. By multiplication, so that no value is preferred by more than 2⁻³².
+    /// Returns a random number in `0..end`, where `end` must be at least 1. Scales by multiplication, which
+    /// keeps the bias within 2⁻³².
     pub(crate) fn below(&mut self, end: usize) -> usize {
         ((u128::from(self.0.next_u64()) * end as u128) >> 64) as usize
     }
 
-    /// True so many times in a hundred.
+    /// Returns `true` with the given probability in percent.
     pub(crate) fn percent(&mut self, percent: usize) -> bool {
         self.below(100) < percent
     }

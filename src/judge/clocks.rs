@@ -1,6 +1,7 @@
-//! Clocks of the learner's own: Lamport's, and the vector clock.
+//! The Lamport clock and vector clock exercises.
 //!
-//! Which runs are tried is in `runs`. Every stamp is compared with those of all events before it, by the run's own order of causes.
+//! Each event's timestamp is compared with those of all earlier events and checked against the run's
+//! happens-before order. The `runs` module chooses which runs to test.
 
 mod example;
 mod runs;
@@ -44,18 +45,19 @@ pub(crate) static VECTOR: Exercise = Exercise {
     example: |program| example::play(&Vector(program)),
 };
 
-/// What the search needs to know of a clock.
+/// The interface through which the judge runs and checks a learner's logical clock.
 trait Clock {
     const CLAIM: &'static str;
-    /// Whether all nodes begin alike, so that runs that differ only in names are the same.
+    /// Whether all nodes start in the same state, so that runs that differ only in node names are equivalent.
     const ALIKE: bool;
     fn program(&self) -> &Program;
     fn start(&self, me: usize, nodes: usize) -> Result<Value, Diagnostic>;
     fn tick(&self, clock: &mut Value) -> Result<Value, Diagnostic>;
     fn merge(&self, clock: &mut Value, seen: &Value) -> Result<Value, Diagnostic>;
-    /// What is wrong with the stamps of two events, the earlier one first; `{first}` and `{second}` stand for them.
+    /// Checks the timestamps of two events, where `is_cause` says whether `earlier` happened before `later`.
+    /// On a violation, returns a message with the placeholders `{first}` and `{second}`.
     fn wrong(&self, earlier: &Value, later: &Value, is_cause: bool) -> Option<&'static str>;
-    /// What is wrong with a stamp by itself.
+    /// Returns an error message if a single timestamp is malformed, for example a vector of the wrong length.
     fn malformed(&self, _stamp: &Value, _nodes: usize) -> Option<String> {
         None
     }
@@ -130,24 +132,25 @@ impl Clock for Vector<'_> {
     }
 }
 
-/// What a run is made of. A message keeps its number when others are left out.
+/// One action in a test run of a clock. Message IDs stay the same when shrinking removes other actions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Act {
-    /// Something happens at a node, so many times.
+    /// Consecutive local events at one node, as (node, count).
     Does(usize, usize),
-    /// The node gets the last of so many messages to and fro: it stands for all of them.
+    /// A back-and-forth exchange of messages, summarised by its final receive event, as (receiver, message
+    /// count).
     Talks(usize, usize),
-    /// Number, sender, receiver.
+    /// A send event, as (message ID, sender, receiver).
     Sends(usize, usize, usize),
     Gets(usize),
 }
 
-/// A run under way.
+/// The state of a test run: each node's clock and the events so far.
 #[derive(Clone)]
 struct World {
     clocks: Vec<Value>,
     events: Vec<Event>,
-    /// What was printed when the clocks were made.
+    /// The lines printed while the clocks were being created.
     printed: Vec<String>,
 }
 
@@ -156,12 +159,12 @@ struct Event {
     act: Act,
     node: usize,
     stamp: Value,
-    /// One bit for each event that is a cause, itself included.
+    /// The event's causal past, including the event itself, as a bitmask of event indices.
     past: u64,
     printed: Vec<String>,
 }
 
-/// How a run went wrong: the two events, and in which words.
+/// A violation in a test run: the indices of the two events involved, an explanation, and any run-time error.
 struct Wrong {
     pair: (usize, usize),
     why: String,
@@ -169,7 +172,7 @@ struct Wrong {
 }
 
 impl Wrong {
-    /// Whether the code stopped for this reason.
+    /// Returns whether the violation is an interpreter error of the kind `when`.
     fn is(&self, when: When) -> bool {
         self.fault.as_ref().is_some_and(|fault| fault.when == when)
     }
@@ -181,7 +184,7 @@ impl World {
         Ok(Self { clocks, events: Vec::new(), printed })
     }
 
-    /// Does one more thing, and looks at its stamp.
+    /// Performs `act` and checks the resulting timestamp. Returns the violation, if any.
     fn act<C: Clock>(&mut self, clock: &C, act: Act) -> Result<Option<Wrong>, Diagnostic> {
         let (node, sent) = match act {
             Act::Does(node, times) => {
@@ -203,7 +206,8 @@ impl World {
         self.one(clock, act, node, sent)
     }
 
-    /// What happened last happens once more, and both are one event, unless their stamps are wrong.
+    /// Repeats the most recent event if it is a local one. Unless the new timestamp causes a violation,
+    /// merges the two into one entry.
     fn again<C: Clock>(&mut self, clock: &C) -> Result<Option<Wrong>, Diagnostic> {
         let Some(Event { act: Act::Does(node, times), .. }) = self.events.last() else { return Ok(None) };
         let (node, times) = (*node, *times);
@@ -265,7 +269,8 @@ impl World {
         Ok(None)
     }
 
-    /// Where a message was sent, and to whom.
+    /// Returns the index of the send event and the receiver of message `id`, or `None` if it has not been
+    /// sent.
     fn sent(&self, id: usize) -> Option<(usize, usize)> {
         self.events.iter().enumerate().find_map(|(place, event)| match event.act {
             Act::Sends(it, _, to) if it == id => Some((place, to)),
@@ -273,7 +278,8 @@ impl World {
         })
     }
 
-    /// Two events in words that tell them apart, the earlier one first.
+    /// Returns descriptions of the events `earlier` and `later`, qualified if they would otherwise be
+    /// identical.
     fn names(&self, earlier: usize, later: usize) -> (String, String) {
         let (first, second) = (self.name(earlier), self.name(later));
         if first != second {
@@ -296,12 +302,13 @@ impl World {
         }
     }
 
-    /// An event in words.
+    /// Describes the event with the given index, for an error message.
     fn name(&self, place: usize) -> String {
         self.name_as(place, "")
     }
 
-    /// The same, saying which of two it is.
+    /// Describes an event, inserting the qualifier `which` (such as "earlier") to distinguish it from a
+    /// similar one.
     fn name_as(&self, place: usize, which: &str) -> String {
         let node = |node: usize| format!("S{}", node + 1);
         match self.events[place].act {
@@ -316,10 +323,10 @@ impl World {
         }
     }
 
-    /// Everything that can happen next.
+    /// Returns all actions that can happen next.
     fn next<C: Clock>(&self) -> Vec<Act> {
         let nodes = self.clocks.len();
-        // Where nodes are alike, they begin in order.
+        // Symmetry reduction: interchangeable nodes join the run in index order.
         let begun = self
             .events
             .iter()
@@ -346,7 +353,7 @@ impl World {
         sent.filter(|id| !arrived(id)).collect()
     }
 
-    /// The run as it is shown.
+    /// Converts the events so far into a `Run` for display.
     fn run(&self) -> Run {
         let step = |event: &Event| {
             let kind = match event.act {

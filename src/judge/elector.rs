@@ -1,7 +1,8 @@
-//! Elections: the learner's nodes ask for votes, and some lead.
+//! The leader election exercise.
 //!
-//! Here is one run with its votes and leaders, and what is wrong in it between two messages: nobody may lead without votes,
-//! and no term may have two leaders. Which runs are tried, and whether somebody leads at all, is in `runs`.
+//! This module executes one run and checks safety after each event: no node may lead without a majority of
+//! votes, and no term may have two leaders. The `runs` module chooses which runs to test and checks that a
+//! leader is eventually elected.
 
 mod example;
 mod runs;
@@ -46,7 +47,8 @@ const VOTED: &str = say!("judge.elector.voted");
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Act {
     Wakes(usize),
-    /// The message with this number from one node to another arrives, perhaps again.
+    /// Delivers a message, possibly as a duplicate. Holds the sender, the receiver and the message's sequence
+    /// number.
     Arrives(usize, usize, usize),
 }
 
@@ -56,7 +58,7 @@ struct Mail {
     to: usize,
     nth: usize,
     message: Rc<Value>,
-    /// Where it was sent.
+    /// Index of the step in which the message was sent.
     step: usize,
     arrived: u8,
 }
@@ -64,27 +66,29 @@ struct Mail {
 #[derive(Clone)]
 struct World<'p> {
     program: &'p Program,
-    /// Where `sent` and `leads` stand among the fields of `Net`.
+    /// The indices of the `sent` and `leads` fields in the program's `Net` struct.
     fields: (usize, usize),
     asks: u16,
-    /// A `Net` that has been given nothing yet.
+    /// An empty `Net` value, cloned for each handler call.
     net: Rc<Value>,
-    /// Copies of a world share a node until it acts.
+    /// The state of each node. Clones of the run share it until the node changes (copy on write).
     nodes: Vec<Rc<Value>>,
     mail: Vec<Mail>,
-    /// Who leads a term, and in which step it said so.
+    /// For each term, its leader and the index of the step in which that node claimed leadership.
     leaders: BTreeMap<i128, (usize, usize)>,
-    /// Whose votes a node has got in a term, its own included.
+    /// For each (candidate, term), the nodes whose votes the candidate has received, including itself.
     votes: BTreeMap<(usize, i128), BTreeSet<usize>>,
     steps: Vec<Step>,
-    /// Whether the steps are told in words: thousands of runs are looked at and never shown.
+    /// Whether to record readable descriptions of the steps. Disabled for the thousands of searched runs that
+    /// are never displayed.
     is_told: bool,
-    /// Whether a second vote in one term is wrong by itself. As a rule what comes of it is shown: two leaders.
+    /// Whether voting twice in one term is itself reported as a violation. Normally only its consequence, two
+    /// leaders, is reported.
     counts_votes: bool,
-    /// Whether a peer has brought a high term that no acts have led to.
+    /// Whether a very high term has been injected, which the recorded actions alone would not produce.
     is_far: bool,
     acts: Vec<Act>,
-    /// What was printed when the nodes were made.
+    /// The lines printed while the nodes were being created.
     printed: Vec<String>,
 }
 
@@ -94,10 +98,11 @@ struct Wrong {
     fault: Option<Diagnostic>,
 }
 
-/// From how many events on a program may reach the limits of this place.
+/// Number of actions in a run beyond which exceeding the interpreter's step or size limit is not counted as a
+/// violation.
 const LONG: usize = 1_000;
 
-/// What a node does that has heard of no leader for a while.
+/// Label of the event in which a node's election timer expires.
 const WAKES: &str = say!("judge.elector.wakes");
 
 fn name(node: usize) -> String {
@@ -180,7 +185,7 @@ impl<'p> World<'p> {
         match done {
             Ok(_) => self.read(node, &net),
             Err(fault) if fault.when == When::Unwritten => Err(fault),
-            // With so high terms a program may be right, and need more than there is here.
+            // With such high terms, even a correct program may exceed the interpreter's limits.
             Err(fault) if self.is_far && fault.when.is_limit() => Err(fault),
             Err(fault) if self.acts.len() > LONG && matches!(fault.when, When::Spent | When::Full) => {
                 Err(fault)
@@ -194,7 +199,8 @@ impl<'p> World<'p> {
         }
     }
 
-    /// What a node gave to the net.
+    /// Records the messages and leadership claims that `node` wrote to `net`, and returns the first violation
+    /// among them.
     fn read(&mut self, node: usize, net: &Value) -> Result<Option<Wrong>, Diagnostic> {
         let list = |place: usize| net.parts().get(place).map_or(&[][..], Value::parts);
         let mut before: Option<(&Value, usize)> = None;
@@ -211,7 +217,7 @@ impl<'p> World<'p> {
                 );
                 return Ok(Some(Wrong { claim: SOMEBODY, why, fault: None }));
             }
-            // The same words to several nodes are drawn as one event.
+            // Identical messages to several nodes are drawn as one event.
             let step = match before {
                 Some((words, step)) if words == message => step,
                 _ => {
@@ -238,7 +244,8 @@ impl<'p> World<'p> {
                 return Ok(Some(Wrong { claim: ONCE, why, fault: None }));
             }
             before = Some((message, step));
-            // Questions and answers are counted apart, so that an answer keeps its number when a question is left out.
+            // Requests and replies are numbered separately, so that a reply keeps its number when shrinking
+            // removes a request.
             let asks = |message: &Value| matches!(message, Value::Variant(tag, _) if *tag == self.asks);
             let is_alike =
                 |mail: &&Mail| (mail.from, mail.to) == (node, to) && asks(&mail.message) == asks(message);
@@ -292,14 +299,15 @@ impl<'p> World<'p> {
         Ok(None)
     }
 
-    /// To whom else a node has given the same vote, and in which step.
+    /// If `node` has already sent the same `vote` to a node other than `to`, returns that node and the index
+    /// of the send step.
     fn voted(&self, node: usize, to: usize, vote: &Value) -> Option<(usize, usize)> {
         let is_vote = matches!(vote, Value::Variant(tag, _) if *tag != self.asks);
         let is_same = |mail: &&Mail| mail.from == node && mail.to != to && *mail.message == *vote;
         self.mail.iter().find(is_same).filter(|_| is_vote).map(|mail| (mail.to, mail.step))
     }
 
-    /// How two nodes came to lead one term, as far as the votes tell.
+    /// Explains, from the recorded votes, how two nodes came to lead the same term.
     fn reason(&self, term: i128, one: usize, other: usize) -> String {
         let votes =
             |node: usize| self.votes.get(&(node, term)).cloned().unwrap_or_else(|| BTreeSet::from([node]));
@@ -323,7 +331,8 @@ impl<'p> World<'p> {
         if *tag == self.asks { say!("judge.elector.ask", term) } else { say!("judge.elector.yes", term) }
     }
 
-    /// What a node has counted that is no vote of another node in this term.
+    /// Returns a hint for a node that leads without a majority: it may have counted a vote from another term
+    /// or a duplicate, or used the wrong threshold.
     fn miscounted(&self, node: usize, term: i128) -> &'static str {
         let votes = self.mail.iter().filter(|mail| mail.to == node && mail.arrived > 0);
         let mut votes = votes.filter_map(|mail| match &*mail.message {
@@ -337,7 +346,8 @@ impl<'p> World<'p> {
         }
     }
 
-    /// The run without what never arrived.
+    /// Converts the steps into a `Run` for display, omitting undelivered messages unless they are part of a
+    /// violation.
     fn run(self) -> Run {
         let mut places = Vec::with_capacity(self.steps.len());
         let mut steps: Vec<Step> = Vec::new();
@@ -356,7 +366,7 @@ impl<'p> World<'p> {
                     }
                 }
                 Kind::Gets(sent) => *sent = places[*sent],
-                // Nothing came of it, and the node wakes again.
+                // Merge a node's consecutive timeouts that had no visible effect.
                 Kind::Does(words) if words == WAKES && !step.is_marked => {
                     again += 1;
                     if let Some(Step { node, kind: Kind::Does(before), printed, .. }) = steps.last_mut()

@@ -1,13 +1,17 @@
-//! Judges a learner's Rust: Lamport's clock, a vector clock, causal delivery, a lease or an election.
+//! Checks a learner's Rust solution to an exercise: a Lamport clock, a vector clock, causal delivery, a lease
+//! or a leader election.
 //!
-//! [`Exercise::judge`] tries all small runs first, so that a mistake is shown by the smallest run that has it. It then tries one
-//! random run for each seed and shrinks the first failure. Happens-before comes from the run's own steps, not from a second
-//! clock. The [`Verdict`] depends only on the text and the seeds. [`Exercise::report`] adds an example run with the
-//! learner's stamps and the outcomes of the learner's tests. [`answer`] serves the page's worker, and [`sandbox`] runs the
-//! handlers of a learner's own protocol.
+//! [`Exercise::judge`] first tries all small runs, so that a mistake is shown by the smallest run that
+//! exposes it. It then tries one random run per seed and shrinks failures. Happens-before is computed from
+//! the run's own steps, not from a reference clock. The [`Verdict`] depends only on the source code and the
+//! seeds.
 //!
-//! An exercise is a module here, an entry in [`ALL`], and a folder below `exercises/` with the given text, right solutions and
-//! typical mistakes. A test checks that the judge tells those apart.
+//! [`Exercise::report`] adds an example run with the learner's timestamps, and the results of the learner's
+//! tests. [`answer`] handles requests to the page's worker, and [`sandbox`] runs the handlers of a learner's
+//! own protocol.
+//!
+//! Each exercise consists of a module, an entry in [`ALL`], and a folder under `exercises/` with starter
+//! code, correct solutions and typical mistakes. A test checks that the judge tells them apart.
 
 // The tests of this package are native. Those for WebAssembly are in `tests/web`.
 #![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
@@ -33,58 +37,61 @@ pub use lightcone_exercises::{
     Answer, Ask, Broken, Kind, Line, Mistake, Partition, Report, Run, Step, TITLES, Task, Test, Verdict,
 };
 
-/// The texts of this package, for `say!`.
+/// This package's catalogue of translatable strings, used by `say!`.
 #[doc(hidden)]
 pub const WORDS: lightcone_words::Catalogue = lightcone_words::catalogue!(include_str!("words.txt"));
 use lightcone_words::english as plain_text;
 
-/// Something to write.
+/// A programming exercise: its description, starter code and checker.
 pub struct Exercise {
-    /// How links and commands name it.
+    /// The ID that identifies the exercise in links and on the command line.
     pub id: &'static str,
-    /// Its title.
+    /// The exercise's display title.
     pub title: &'static str,
-    /// What is to be written, and what is promised, in a few sentences.
+    /// A short description of what the learner must implement and what must be guaranteed.
     pub task: &'static str,
-    /// What was kept, if no run breaks it: the end of a sentence about all runs.
+    /// The guarantee that a passing solution satisfies, phrased as the end of a sentence about all tested
+    /// runs.
     pub promised: &'static str,
-    /// The text to begin with, with gaps where something is missing.
+    /// The starter code, with placeholders for the learner to fill in.
     pub given: &'static str,
-    /// Two hints, the milder one first.
+    /// Two hints, the less revealing one first.
     pub hints: [&'static str; 2],
-    /// What happens in the example run, whatever the learner's code does.
+    /// A description of the example run, independent of the learner's code.
     pub story: &'static str,
-    /// A solution, for those who ask for one.
+    /// The source code of a model solution, shown on request.
     pub solution: &'static str,
-    /// What is called, as signatures.
+    /// The types and function signatures that a solution must define, as Rust source.
     demands: &'static str,
-    /// Fields that the judge sets; a function that changes them has misunderstood its task.
+    /// Names of the fields that the judge sets and that the learner's code must not assign to.
     kept: &'static [&'static str],
     judge: fn(&Program, Range<u64>) -> Result<Found, Diagnostic>,
-    /// Plays the example run, as far as the functions are written.
+    /// Executes the example run, stopping early at a function that is not yet implemented.
     example: fn(&Program) -> Result<Example, Diagnostic>,
 }
 
-/// The example run, or the promise that it breaks.
+/// The result of an exercise's example run: the run itself, or the claim that it violates.
 pub(crate) type Example = Result<Run, Box<Broken>>;
 
-/// The nodes of the example runs for clocks and delivery. A partition cuts the last two off from the first two.
+/// Node names for the example runs of the clock and delivery exercises. A partition separates the first two
+/// from the last two.
 pub(crate) const SATELLITES: [&str; 4] = ["Vega", "Lyra", "Orion", "Draco"];
 
-/// What came of judging a program that can be called.
+/// The outcome of testing a solution that compiles: a counterexample or a pass.
 pub(crate) enum Found {
     Broken(Broken),
-    /// So many runs of up to so many nodes, and nothing was broken.
+    /// No violation was found. Holds the number of random runs and the largest number of nodes tested.
     Kept(u64, usize),
 }
 
-/// How many runs are drawn if nobody says otherwise.
+/// The default seeds, each of which generates one random run.
 pub const SEEDS: Range<u64> = 0..1_000;
 
-/// How many steps all small runs of a program may take together, and then all drawn ones: about a second in a browser.
+/// Interpreter step budget for all exhaustive small runs together, and separately for all random runs. It
+/// takes about a second in a browser.
 pub(crate) const STEPS: u64 = 10_000_000;
 
-/// The first numbers that do not fit two or four bytes, with a sign and without one.
+/// The smallest values that overflow `i16`, `u16`, `i32` and `u32`.
 pub(crate) const FULL: [u64; 4] = [1 << 15, 1 << 16, 1 << 31, 1 << 32];
 
 /// All exercises, in the order in which they are taught.
@@ -92,13 +99,13 @@ pub const ALL: [&Exercise; 5] =
     [&clocks::LAMPORT, &clocks::VECTOR, &inbox::CAUSAL, &lease::LEASE, &elector::ELECTOR];
 
 impl Exercise {
-    /// The exercise with this id.
+    /// Returns the exercise with the given ID, if any.
     #[must_use]
     pub fn find(id: &str) -> Option<&'static Self> {
         ALL.into_iter().find(|it| it.id == id)
     }
 
-    /// The exercise that a text says it is for: `// exercise: lamport`.
+    /// Returns the exercise named in a source comment such as `// exercise: lamport`.
     #[must_use]
     pub fn of(text: &str) -> Option<&'static Self> {
         let named = |line: &str| {
@@ -107,7 +114,7 @@ impl Exercise {
         Self::find(&text.lines().find_map(named)?)
     }
 
-    /// Judges a text by all small runs, and by one drawn run for each seed.
+    /// Tests the solution in `text` against all small runs and one random run per seed.
     ///
     /// ```
     /// use lightcone_judge::{Exercise, SEEDS, Verdict};
@@ -121,11 +128,12 @@ impl Exercise {
         self.judge_with_example(text, seeds).0
     }
 
-    /// Judges a text as [`Exercise::judge`] does, plays the example run and runs the text's own tests.
+    /// Tests a solution like [`Exercise::judge`], and also executes the example run and the solution's own
+    /// tests.
     #[must_use]
     pub fn report(&self, text: &str, seeds: Range<u64>) -> Report {
         let (verdict, example) = self.judge_with_example(text, seeds);
-        // Each test would only repeat why the text is refused.
+        // If the solution is rejected, every test would only repeat the same error.
         let tests = match verdict {
             Verdict::Refused(_) => Vec::new(),
             _ => lightcone_interpreter::run_tests(text).into_iter().map(test).collect(),
@@ -151,7 +159,7 @@ impl Exercise {
                 let run = (self.example)(&program).ok().and_then(Result::ok);
                 (Verdict::Unwritten(mistake(fault)), run.filter(Run::has_printed))
             }
-            // A node could not even begin.
+            // A node failed during initialisation.
             When::Running | When::Spent | When::Deep | When::Full => {
                 let broken = Broken {
                     claim: translated!("judge.begins").to_owned(),
@@ -175,7 +183,8 @@ impl Exercise {
     }
 }
 
-/// Answers the page: gives the exercise, or judges the text by the default seeds.
+/// Handles a request from the page. Judges the submitted code with the default seeds or, if there is none,
+/// returns the exercise's description.
 #[must_use]
 pub fn answer(ask: &Ask) -> Answer {
     match (Exercise::find(&ask.exercise), &ask.text) {
@@ -193,12 +202,12 @@ pub fn answer(ask: &Ask) -> Answer {
     }
 }
 
-/// The interpreter's diagnostic as plain data.
+/// Converts an interpreter diagnostic to its serialisable form.
 fn mistake(fault: Diagnostic) -> Mistake {
     Mistake { line: fault.at.line, column: fault.at.column, what: fault.what, help: fault.help }
 }
 
-/// The outcome of a learner's test as plain data.
+/// Converts the result of a learner's test to its serialisable form.
 fn test(Tested { name, outcome, printed }: Tested) -> Test {
     let (passed, says) = match outcome {
         Outcome::Passed => (Some(true), say!("judge.test.passed", name)),
@@ -208,7 +217,7 @@ fn test(Tested { name, outcome, printed }: Tested) -> Test {
     Test { passed, says, printed }
 }
 
-/// Starts so many nodes. Also gives what they printed.
+/// Calls `start` for each of `nodes` nodes. Returns their initial states and the lines that they printed.
 pub(crate) fn start_all<T>(
     program: &Program,
     nodes: usize,

@@ -1,11 +1,12 @@
-//! The run that shows a learner's clock at work: four satellites, and a partition that heals.
+//! The example run that demonstrates a learner's clock: four satellites and a partition that heals.
 
 use lightcone_interpreter::Diagnostic;
 
 use super::{Act, Clock, World};
 use crate::{Example, Partition, Run, SATELLITES};
 
-/// Each side goes on during the partition, and message 3 is lost in it. Afterwards each side hears of the other.
+/// The script of the example run. Both sides stay active during the partition, which drops message 3.
+/// Afterwards each side receives a message from the other.
 const ACTS: [Act; 11] = [
     Act::Sends(0, 1, 2),
     Act::Gets(0),
@@ -26,7 +27,7 @@ pub(super) fn play<C: Clock>(clock: &C) -> Result<Example, Diagnostic> {
         match world.act(clock, act) {
             Ok(None) => {}
             Ok(Some(wrong)) => return Ok(Err(Box::new(world.broken::<C>(wrong, None)))),
-            // A function is not written yet.
+            // A function is not implemented yet.
             Err(_) => break,
         }
     }

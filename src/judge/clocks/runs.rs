@@ -1,5 +1,7 @@
-//! The runs by which a clock is tried: all of up to 5 events on 2 nodes and up to 4 on 3, the shortest first; then those in
-//! which the counts grow; then drawn ones, whose failure is made smaller. What is wrong with a stamp is not known here.
+//! Generates the test runs for a clock. The parent module checks their timestamps.
+//!
+//! First come all runs with up to 5 events on 2 nodes or up to 4 events on 3 nodes, shortest first. Next are
+//! runs with large counters, and finally random runs, whose failures are shrunk.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -12,25 +14,25 @@ use crate::chance::Chance;
 use crate::shrink::{Played, smaller, smallest};
 use crate::{Broken, FULL, Found, STEPS};
 
-/// How many events the longest of all small runs have, by nodes.
+/// Bounds of the exhaustive search, as (number of nodes, maximum number of events).
 const SMALL: [(usize, usize); 2] = [(2, 5), (3, 4)];
 
-/// How many nodes the drawn runs have at most.
+/// Maximum number of nodes in a random run.
 const NODES: usize = 4;
 
-/// How many things happen at one node in the longest run.
+/// Number of local events at one node in the test for large counters.
 const MANY: usize = 1_030;
 
-/// How many happen where a count may be kept in two bytes: it is full by then.
+/// A number of local events that is enough to overflow a 16-bit counter.
 const FAR: usize = 65_537;
 
-/// Up to this number each count is tried, and some beyond it.
+/// Every counter value up to this one is tested. Larger values are sampled at this interval.
 const EACH: usize = 64;
 
-/// How many messages go to and fro: stamps that grow by a tenth with each of them are full by then.
+/// Number of messages in the ping-pong test: enough to overflow timestamps that grow by 10% per message.
 const TALKS: usize = 520;
 
-/// How many nodes there are where only two of them write: one more than drawn runs have.
+/// Number of nodes in the large-cluster test: one more than in any random run.
 const CROWD: usize = NODES + 1;
 
 pub(super) fn judge<C: Clock>(clock: &C, seeds: Range<u64>) -> Result<Found, Diagnostic> {
@@ -65,13 +67,13 @@ pub(super) fn judge<C: Clock>(clock: &C, seeds: Range<u64>) -> Result<Found, Dia
     })
 }
 
-/// Whether the rule is at fault, and not a limit: once numbers are large, a loop may be right and take more steps for
-/// them than there are here.
+/// Returns whether a violation is a real bug in the clock rather than a resource limit. With large counters,
+/// a correct loop may need more steps than the interpreter allows.
 fn is_real(world: &World, wrong: &Wrong) -> bool {
     let times =
         |event: &Event| if let Act::Does(_, times) | Act::Talks(_, times) = event.act { times } else { 1 };
     let is_long = || world.events.iter().any(|event| times(event) > EACH);
-    // A clock that adds both stamps keeps the promise for as long as its numbers fit.
+    // A clock that adds the two timestamps is correct until its counter overflows.
     let is_huge = |event: &Event| event.stamp.number() > Some(u64::MAX / 2);
     let overflows = wrong.fault.as_ref().is_some_and(|fault| fault.what.ends_with("add with overflow"));
     let is_limit =
@@ -79,9 +81,9 @@ fn is_real(world: &World, wrong: &Wrong) -> bool {
     !(wrong.is(When::Deep) || is_limit && is_long())
 }
 
-/// A message comes from a peer with a correct clock, whose count no longer fits two or four bytes.
+/// Tests receiving a message from a correct peer whose counter no longer fits in 16 or 32 bits.
 fn far<C: Clock>(clock: &C) -> Result<Option<(World, Wrong)>, Diagnostic> {
-    // The peer counts in the learner's own steps, on which `merge` may rely.
+    // The peer uses the same increment as the learner's clock, because `merge` may rely on it.
     let mut peer = clock.start(0, 2)?;
     let (first, second) = (clock.tick(&mut peer)?, clock.tick(&mut peer)?);
     for ticks in FULL {
@@ -90,7 +92,8 @@ fn far<C: Clock>(clock: &C) -> Result<Option<(World, Wrong)>, Diagnostic> {
         world.events.push(Event { act: Act::Sends(0, 0, 1), node: 0, stamp, past: 1, printed: Vec::new() });
         for act in [Act::Gets(0), Act::Does(1, 1)] {
             let Some(mut wrong) = world.act(clock, act)? else { continue };
-            // A clock that catches up one by one cannot be followed in one call, but tick by tick.
+            // A clock that catches up in increments hits a limit in this call, so test it tick by tick
+            // instead.
             if wrong.fault.as_ref().is_some_and(|fault| fault.when.is_limit()) {
                 return if ticks < FAR as u64 { climb(clock, FAR, STEPS) } else { Ok(None) };
             }
@@ -101,7 +104,8 @@ fn far<C: Clock>(clock: &C) -> Result<Option<(World, Wrong)>, Diagnostic> {
     Ok(None)
 }
 
-/// The stamp so many ticks after the first, if each is like that to the second. Nothing if it leaves little room in a `u64`.
+/// Extrapolates the timestamp `ticks` ticks after `first`, given that one tick leads to `second`. Returns
+/// `None` if the result comes close to overflowing a `u64`.
 fn later(first: &Value, second: &Value, ticks: u64) -> Option<Value> {
     if let (Value::Int(first), Value::Int(second)) = (first, second) {
         let count = first + (second - first) * i128::from(ticks);
@@ -111,9 +115,10 @@ fn later(first: &Value, second: &Value, ticks: u64) -> Option<Value> {
     counts.collect::<Option<_>>().map(Value::List)
 }
 
-/// One node notes more and more, and hears from another one that has noted nothing, or writes to it.
+/// Tests counters that are far apart: one node performs up to `many` local events, then sends to or receives
+/// from a node that has done nothing.
 fn climb<C: Clock>(clock: &C, many: usize, steps_left: u64) -> Result<Option<(World, Wrong)>, Diagnostic> {
-    // First without any message: what goes wrong then is the smaller run.
+    // Try without messages first, because a failure then gives a smaller counterexample.
     let mut high = World::new(clock, 2)?;
     let mut wrong = high.act(clock, Act::Does(0, 1))?;
     let mut steps = vec![high.clone()];
@@ -134,7 +139,7 @@ fn climb<C: Clock>(clock: &C, many: usize, steps_left: u64) -> Result<Option<(Wo
     else {
         return Ok(None);
     };
-    // Somewhere since the step before it began.
+    // The first failing count lies after the previous snapshot, so advance from there one event at a time.
     let mut high = steps.swap_remove(place.saturating_sub(1));
     loop {
         match meet(clock, &high)? {
@@ -144,7 +149,8 @@ fn climb<C: Clock>(clock: &C, many: usize, steps_left: u64) -> Result<Option<(Wo
     }
 }
 
-/// The first node writes to the second, or the second to the first.
+/// Starting from the state `high`, tests one message in each direction between the two nodes. Returns the
+/// first violation.
 fn meet<C: Clock>(clock: &C, high: &World) -> Result<Option<(World, Wrong)>, Diagnostic> {
     for (from, to) in [(0, 1), (1, 0)] {
         let mut world = high.clone();
@@ -157,7 +163,7 @@ fn meet<C: Clock>(clock: &C, high: &World) -> Result<Option<(World, Wrong)>, Dia
     Ok(None)
 }
 
-/// Two nodes answer each other, again and again.
+/// Tests a long ping-pong exchange between two nodes.
 fn talk<C: Clock>(clock: &C) -> Result<Option<(World, Wrong)>, Diagnostic> {
     let mut world = World::new(clock, 2)?;
     let most = clock.program().spent() + STEPS / 8;
@@ -171,7 +177,7 @@ fn talk<C: Clock>(clock: &C) -> Result<Option<(World, Wrong)>, Diagnostic> {
                 return Ok(Some((world, wrong)));
             }
         }
-        // All that was before led to this arrival.
+        // Keep only this receive event, since every earlier event happened before it.
         let last = world.events.pop();
         world.events =
             last.map(|last| Event { act: Act::Talks(to, nth + 1), past: 1, ..last }).into_iter().collect();
@@ -179,9 +185,10 @@ fn talk<C: Clock>(clock: &C) -> Result<Option<(World, Wrong)>, Diagnostic> {
     Ok(None)
 }
 
-/// Of many nodes the last writes to the first, and gets an answer. Or news is passed on from each to the next.
+/// Tests a larger cluster with two runs: a round trip between the last and first nodes, and a message relayed
+/// through all nodes.
 fn crowd<C: Clock>(clock: &C) -> Result<Option<(World, Wrong)>, Diagnostic> {
-    // Where all nodes begin alike, one more changes nothing.
+    // If the nodes are interchangeable, an extra node changes nothing.
     if C::ALIKE {
         return Ok(None);
     }
@@ -199,7 +206,8 @@ fn crowd<C: Clock>(clock: &C) -> Result<Option<(World, Wrong)>, Diagnostic> {
     Ok(None)
 }
 
-/// All runs that go on from here for exactly `left` more events; what is shorter was looked at before.
+/// Searches all extensions of `world` by `left` events for a violation. Shorter runs have already been
+/// checked.
 fn search<C: Clock>(
     clock: &C,
     world: &World,
@@ -217,15 +225,17 @@ fn search<C: Clock>(
                 }
             }
             Ok(None) => {}
-            // What is written may still be wrong.
+            // Keep searching, since the implemented functions may still be wrong.
             Err(fault) => drop(unwritten.get_or_insert(fault)),
         }
     }
     Ok(None)
 }
 
-/// Whether the run is also tried with this act and the one before it swapped. Concurrent events get the same stamps in either
-/// order, so one is enough: that of `World::next`, where no arrival comes before a send.
+/// Returns whether `act` can be skipped because the search also tries it before the previous action.
+///
+/// Concurrent events get the same timestamps in either order, so only the order of `World::next` is tried,
+/// which never puts a receive before a send.
 fn is_mirrored(world: &World, act: Act) -> bool {
     let rank = |act| match act {
         Act::Does(node, _) | Act::Talks(node, _) => (0, node),
@@ -239,7 +249,8 @@ fn is_mirrored(world: &World, act: Act) -> bool {
     world.events.last().is_some_and(|last| Some(last.node) != node && rank(act) < rank(last.act))
 }
 
-/// A run of up to 36 events, in which messages overtake one another and some are lost; given back if it goes wrong.
+/// Executes a random run of up to 36 actions, with reordered and lost messages. If it fails, returns the
+/// actions, the violation and the number of nodes.
 fn draw<C: Clock>(clock: &C, seed: u64) -> Result<Option<(Vec<Act>, Broken, usize)>, Diagnostic> {
     let mut chance = Chance::new(seed);
     let nodes = 2 + chance.below(NODES - 1);
@@ -253,7 +264,7 @@ fn draw<C: Clock>(clock: &C, seed: u64) -> Result<Option<(Vec<Act>, Broken, usiz
         } else if chance.percent(65) {
             Act::Sends(world.events.len(), node, (node + 1 + chance.below(nodes - 1)) % nodes)
         } else {
-            // Now and then many things happen, so that counts are far apart.
+            // Occasionally add a burst of events, so that the counters diverge.
             Act::Does(node, if chance.percent(25) { 1 + chance.below(12) } else { 1 })
         };
         if let Some(wrong) = world.act(clock, act)? {
@@ -269,7 +280,8 @@ fn draw<C: Clock>(clock: &C, seed: u64) -> Result<Option<(Vec<Act>, Broken, usiz
     Ok(None)
 }
 
-/// The same mistake with fewer events and nodes: things at one node that nobody else learns of are one event.
+/// Simplifies a counterexample: treats undelivered sends as local events, merges and shortens sequences of
+/// local events, and removes unused nodes.
 fn simpler<C: Clock>(
     clock: &C,
     mut acts: Vec<Act>,
@@ -312,7 +324,7 @@ fn simpler<C: Clock>(
             (acts, broken) = (done, found);
         }
     }
-    // Without those to whom nothing happens; a clock may be wrong for just these names.
+    // Remove unused nodes and replay, because the failure may depend on the original node indices.
     let mut named = BTreeSet::new();
     for act in &acts {
         match act {
@@ -334,7 +346,7 @@ fn simpler<C: Clock>(
     Ok(play(clock, &renamed, named.len().max(2), seed)?.map_or(broken, |(_, broken)| broken))
 }
 
-/// Does the acts that are possible, up to where it goes wrong.
+/// Replays `acts` up to the first violation, skipping the delivery of messages that were never sent.
 fn play<C: Clock>(
     clock: &C,
     acts: &[Act],

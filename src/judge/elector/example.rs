@@ -1,4 +1,4 @@
-//! The run that shows a learner's election at work: two of three nodes wake at once.
+//! The example run that demonstrates a learner's election: two of three nodes time out simultaneously.
 
 use lightcone_interpreter::{Diagnostic, Program};
 use lightcone_words::translated;
@@ -8,7 +8,7 @@ use crate::Example;
 
 const NODES: usize = 3;
 
-/// The run ends after so many acts, also if nobody leads by then.
+/// Maximum number of actions in the example run, even if no leader has been elected by then.
 const MAX_ACTS: usize = 60;
 
 pub(super) fn play(program: &Program) -> Result<Example, Diagnostic> {
@@ -16,7 +16,7 @@ pub(super) fn play(program: &Program) -> Result<Example, Diagnostic> {
     match act(&mut world) {
         Ok(Some(wrong)) => return Ok(Err(Box::new(world.broken(wrong, None)))),
         Ok(None) => {}
-        // A function is not written yet.
+        // A function is not implemented yet.
         Err(_) => {
             world
                 .steps
@@ -28,7 +28,8 @@ pub(super) fn play(program: &Program) -> Result<Example, Diagnostic> {
     Ok(Ok(world.run()))
 }
 
-/// Messages arrive in the order in which they were sent. While none is under way and nobody leads, the first node wakes again.
+/// Drives the example election, delivering messages in the order sent. Whenever no message is in flight and
+/// there is no leader, the first node times out again.
 fn act(world: &mut World<'_>) -> Result<Option<Wrong>, Diagnostic> {
     for nth in 0..MAX_ACTS {
         let act = match world.mail.iter().find(|mail| mail.arrived == 0) {

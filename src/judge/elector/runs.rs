@@ -1,9 +1,11 @@
-//! The runs by which an elector is tried.
+//! Generates the test runs for the election exercise, with delayed, reordered, duplicated and lost messages.
 //!
-//! Messages are late, overtake one another, arrive twice or never. Nobody may lead without votes, and no term may have two
-//! leaders: that is looked for in every state that two nodes waking up can lead to, the nearest first, and in drawn runs.
-//! And whatever has happened, once the leader is silent and more than half of all nodes hear one another, one of these has to
-//! lead: they wake in turn, so that no two of them ask at once, and a right elector needs no luck.
+//! Safety: no node may lead without a majority, and no term may have two leaders. This is checked by a
+//! breadth-first search of the states reachable after two nodes time out, and in random runs.
+//!
+//! Liveness: after any history, if the leader is silent and a majority can communicate, one of that majority
+//! must become leader. The nodes time out in turn, never simultaneously, so a correct solution does not
+//! depend on luck.
 
 mod far;
 mod planned;
@@ -21,37 +23,37 @@ use crate::chance::Chance;
 use crate::shrink::{smaller, smallest};
 use crate::{Broken, Found, STEPS};
 
-/// How many states of the small runs are looked at, for each number of nodes.
+/// Maximum number of states that the breadth-first search explores for each cluster size.
 const STATES: usize = 1_500;
 
-/// How many nodes the drawn runs have at most.
+/// Maximum number of nodes in a random run.
 const NODES: usize = 5;
 
-/// How often each of the nodes that hear one another wakes until one of them has to lead. Who waits before it asks again, each node
-/// for another time or longer and longer, needs more than a few.
+/// Number of election timeouts that each node of a connected majority gets before a leader must emerge.
+/// Solutions with staggered or growing backoff need more than a few.
 const TRIES: usize = 20;
 
-/// How often a node wakes that nobody hears, before it is heard again.
+/// The tested numbers of election timeouts that a node has while isolated, before it is reconnected.
 const ALONE: [usize; 8] = [1, 2, 3, 4, 5, 6, 8, 12];
 
-/// The same for those that fail late: more than fit a byte.
+/// Larger numbers of election timeouts for an isolated node, to expose late failures such as a `u8` overflow.
 const LONG_ALONE: [usize; 2] = [40, 300];
 
-/// A run with more events than these is compared with drawn ones, of so many seeds.
+/// If a counterexample has more events than this, `FEW` random runs are searched for a shorter one.
 const SHORT: usize = 14;
 const FEW: u64 = 150;
 
-/// How many leaders fall silent, one after the other.
+/// Number of successive elections in the test where each new leader falls silent.
 const REIGNS: usize = 40;
 
-/// How many events are shown of a run that comes to no end.
+/// Number of events shown for a run that never terminates.
 const ENDLESS: usize = 12;
 
-/// How many messages may be under way: a program that sends more with every message would never come to rest.
+/// Message limit that stops programs which answer every message with more messages and would never finish.
 const MAIL: usize = 400;
 
 pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<Found, Diagnostic> {
-    // Two leaders are often there in a smaller run than the one in which they show first.
+    // Defer these failures: a later search often finds a smaller run with two leaders.
     let mut late: Vec<Bad> = Vec::new();
     for nodes in 2..=NODES {
         let alone = |program, nodes| alone(program, nodes, &ALONE);
@@ -94,7 +96,7 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<Found, Diagn
         }
         return Ok(Found::Broken(broken));
     }
-    // These cost little beside the drawn runs.
+    // These checks are cheap compared with the random runs.
     for probe in [votes::judge, far::judge] {
         if let Some(broken) = probe(program)? {
             return Ok(Found::Broken(broken));
@@ -106,16 +108,16 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<Found, Diagn
     })
 }
 
-/// How a run went wrong, so that it can be made smaller.
+/// A failing run, with the information needed to shrink it.
 struct Bad {
     nodes: usize,
     acts: Vec<Act>,
-    /// Who hears whom after these acts.
+    /// The nodes that can still communicate after `acts`, for the liveness check.
     heard: Vec<usize>,
     broken: Broken,
-    /// Whether nobody leads any more, though somebody should.
+    /// Whether this is a liveness failure: no leader emerges although one should.
     is_silence: bool,
-    /// Whether a vote too many is all that is wrong.
+    /// Whether the run counts voting twice in a term as a violation in itself.
     counts_votes: bool,
 }
 
@@ -131,7 +133,7 @@ impl Bad {
                     return Ok(Some((world.acts.clone(), world.broken(wrong, seed))));
                 }
             }
-            // What went wrong between messages needs no silence after it.
+            // `heard` is empty if the failure needed no liveness phase.
             let is_heard =
                 !heard.is_empty() && world.leader().is_none_or(|(_, leader)| !heard.contains(&leader));
             let found = if is_heard { world.calm(&heard, seed)? } else { None };
@@ -141,14 +143,15 @@ impl Bad {
     }
 }
 
-/// All groups of just more than half of the nodes, and all nodes together.
+/// Returns every minimal majority of the nodes, followed by the set of all nodes.
 fn majorities(nodes: usize) -> impl Iterator<Item = Vec<usize>> {
     let members = move |group: u32| (0..nodes).filter(move |node| group >> node & 1 == 1).collect::<Vec<_>>();
     let is_majority = move |members: &Vec<usize>| members.len() == nodes / 2 + 1;
     (0..1_u32 << nodes).map(members).filter(is_majority).chain([(0..nodes).collect()])
 }
 
-/// Nothing has happened yet, or all have woken at once and each has its own vote.
+/// Checks that a leader emerges from the initial state, and after a split vote in which all nodes time out at
+/// once.
 fn at_first(program: &Program, nodes: usize) -> Result<Option<Bad>, Diagnostic> {
     for heard in majorities(nodes).collect::<Vec<_>>().into_iter().rev() {
         if let Some(found) = World::new(program, nodes)?.calm(&heard, None)? {
@@ -168,7 +171,8 @@ fn at_first(program: &Program, nodes: usize) -> Result<Option<Bad>, Diagnostic> 
     if world.leader().is_none() { world.calm(&all, None) } else { Ok(None) }
 }
 
-/// One node has woken again and again, and nobody heard it.
+/// Checks that a leader emerges after one node has timed out repeatedly in isolation. `often` lists the
+/// numbers of timeouts to try.
 fn alone(program: &Program, nodes: usize, often: &[usize]) -> Result<Option<Bad>, Diagnostic> {
     let mut last = (0, World::new(program, nodes)?);
     for times in often.iter().copied() {
@@ -177,7 +181,7 @@ fn alone(program: &Program, nodes: usize, often: &[usize]) -> Result<Option<Bad>
             last = (times, world);
             continue;
         }
-        // Somewhere since the last one it began: the fewest are looked for here, and no act can be left out then.
+        // Bisect for the fewest timeouts that fail. The result needs no further shrinking.
         let mut most = times;
         while most - last.0 > 1 {
             let middle = usize::midpoint(last.0, most);
@@ -191,7 +195,8 @@ fn alone(program: &Program, nodes: usize, often: &[usize]) -> Result<Option<Bad>
     Ok(None)
 }
 
-/// The first node has woken so many times; then some hear one another.
+/// Lets the first node time out until it has done so `times` times, then checks that every majority can elect
+/// a leader.
 fn woken<'p>(mut world: World<'p>, times: usize) -> Result<(World<'p>, Option<Bad>), Diagnostic> {
     while world.acts.len() < times {
         if let Some(wrong) = world.act(Act::Wakes(0))? {
@@ -207,14 +212,14 @@ fn woken<'p>(mut world: World<'p>, times: usize) -> Result<(World<'p>, Option<Ba
     Ok((world, None))
 }
 
-/// Whoever leads falls silent, again and again.
+/// Tests repeated failovers, in which each new leader falls silent.
 fn reigns(program: &Program, nodes: usize) -> Result<Option<Bad>, Diagnostic> {
     let mut world = World::new(program, nodes)?;
     for reign in 0..REIGNS {
         let leader = world.leader().map(|(_, leader)| leader);
         let groups: Vec<Vec<usize>> =
             majorities(nodes).filter(|group| leader.is_none_or(|leader| !group.contains(&leader))).collect();
-        // At first all vote. Of two nodes none can be missed.
+        // All nodes take part in the first election. With two nodes, no majority remains without the leader.
         let place = if reign == 0 { groups.len() - 1 } else { reign % groups.len().max(1) };
         let Some(heard) = groups.get(place) else { break };
         if let Some(found) = world.calm(heard, None)? {
@@ -224,7 +229,7 @@ fn reigns(program: &Program, nodes: usize) -> Result<Option<Bad>, Diagnostic> {
     Ok(None)
 }
 
-/// The states that two nodes waking up lead to, the nearest first.
+/// Searches breadth-first for a safety violation among the states reachable when up to two nodes time out.
 fn search(program: &Program, nodes: usize) -> Result<Option<Broken>, Diagnostic> {
     let first = World { is_told: false, ..World::new(program, nodes)? };
     let mut queue = VecDeque::from([first]);
@@ -255,7 +260,7 @@ fn search(program: &Program, nodes: usize) -> Result<Option<Broken>, Diagnostic>
     Ok(None)
 }
 
-/// The run of these acts, the last of which goes wrong.
+/// Replays failing actions with step descriptions enabled, to produce a counterexample for display.
 fn told(program: &Program, nodes: usize, acts: &[Act]) -> Result<Option<Broken>, Diagnostic> {
     let mut world = World::new(program, nodes)?;
     for act in acts {
@@ -267,7 +272,7 @@ fn told(program: &Program, nodes: usize, acts: &[Act]) -> Result<Option<Broken>,
 }
 
 impl World<'_> {
-    /// The latest term that was led, and by whom.
+    /// Returns the highest term that has had a leader, and that leader.
     fn leader(&self) -> Option<(i128, usize)> {
         self.leaders.last_key_value().map(|(term, (node, _))| (*term, *node))
     }
@@ -278,14 +283,16 @@ impl World<'_> {
             acts: self.acts.clone(),
             heard: heard.to_vec(),
             broken: self.clone().broken(wrong, seed),
-            // A run without end is as small as it gets.
+            // A non-terminating run has had its actions cleared, and cannot be shrunk further.
             is_silence: self.acts.is_empty(),
             counts_votes: self.counts_votes,
         }
     }
 
-    /// All other nodes are silent from now on, and the leader is one of them. These wake in turn, and whatever they send one
-    /// another arrives. One of them must lead a new term.
+    /// Checks liveness: one of the nodes in `heard` must become leader of a new term.
+    ///
+    /// These nodes time out in turn, and all messages between them are delivered. All other nodes, including
+    /// the old leader, stay silent.
     fn calm(&mut self, heard: &[usize], seed: Option<u64>) -> Result<Option<Bad>, Diagnostic> {
         let (before, acts) = (self.leader(), self.acts.clone());
         let (start, begin) = (self.mail.len(), self.steps.len());
@@ -376,7 +383,8 @@ impl World<'_> {
         }))
     }
 
-    /// All messages arrive that these nodes send one another, from this place on.
+    /// Delivers all pending messages addressed to the nodes in `heard`, beginning at message index `start`
+    /// and including any replies.
     fn deliver(&mut self, woken: usize, heard: &[usize], start: usize) -> Result<Option<Wrong>, Diagnostic> {
         let end = self.mail.len() + MAIL;
         let mut place = start;
@@ -400,12 +408,13 @@ impl World<'_> {
     }
 }
 
-/// Two or three nodes want to lead, again and again, while messages are late, lost or there twice.
+/// Executes a random run in which two or three candidates compete while messages are delayed, lost or
+/// duplicated.
 fn draw(program: &Program, seed: u64, nodes: usize) -> Result<Option<Bad>, Diagnostic> {
     let mut chance = Chance::new(seed);
     let mut world = World::new(program, nodes)?;
     let rivals = 2 + chance.below(2);
-    // Half of the runs are a duel: two wake once, and it is only about who hears what.
+    // In half of the runs, two nodes time out once each and only message delivery varies.
     let is_duel = chance.percent(50);
     if is_duel {
         for rival in 0..2 {
@@ -422,7 +431,8 @@ fn draw(program: &Program, seed: u64, nodes: usize) -> Result<Option<Bad>, Diagn
         let act = if !is_duel && (due.is_empty() || chance.percent(12)) {
             Act::Wakes(chance.below(rivals))
         } else {
-            // Old messages are held back more often than new ones, and what arrived may arrive again.
+            // Old messages are delayed more often than new ones, and a delivered message may be delivered
+            // again.
             let again = chance.percent(25);
             let place = if again { chance.below(world.mail.len()) } else { due[chance.below(due.len())] };
             let mail = &world.mail[place];

@@ -1,7 +1,7 @@
-//! Terms that are kept in one, two or four bytes: one day they are full.
+//! Tests for overflow in solutions that store terms in 8, 16 or 32 bits.
 //!
-//! Any node may ask for votes in a higher term, so a correct peer brings such a term, and nobody has to be woken that often.
-//! Which runs are tried otherwise is in `runs`.
+//! Any node may request votes for a higher term, so a simulated correct peer introduces such a term directly,
+//! without that many timeouts. The other test runs are in `runs`.
 
 use std::rc::Rc;
 
@@ -16,7 +16,7 @@ pub(super) fn judge(program: &Program) -> Result<Option<Broken>, Diagnostic> {
     for (term, is_late) in terms.flat_map(|term| [(term, false), (term, true)]) {
         match full(program, i128::from(term) - 1, is_late) {
             Ok(None) => {}
-            // It may be right, and cannot be followed to its end here.
+            // The program may be correct, but the interpreter cannot run it to completion.
             Err(fault) if fault.when != When::Unwritten => {}
             found => return found,
         }
@@ -24,8 +24,11 @@ pub(super) fn judge(program: &Program) -> Result<Option<Broken>, Diagnostic> {
     Ok(None)
 }
 
-/// The third of three nodes leads. The second, the peer, wakes until it asks for votes in the last term that fits. The others hear it, and
-/// then only one another. Or, if `is_late`, the first begins the next term and only then gets the peer's very first request.
+/// Tests overflow just after the term `last`, with three nodes.
+///
+/// After a first election, the second node requests votes for the highest term that it can reach up to
+/// `last`. The other two receive the request and must then elect a leader on their own. If `is_late` is set,
+/// the first node instead starts the next term and then receives the second node's very first request.
 fn full(program: &Program, last: i128, is_late: bool) -> Result<Option<Broken>, Diagnostic> {
     let mut world = World::new(program, 3)?;
     world.counts_votes = is_late;
@@ -35,7 +38,7 @@ fn full(program: &Program, last: i128, is_late: bool) -> Result<Option<Broken>, 
     let mut real = world.clone();
     let (first, mut net) = (real.speak(1)?, real.speak(1)?);
     let (Some(first), Some(second)) = (world.asked(&first), world.asked(&net)) else { return Ok(None) };
-    // The peer counts in the learner's own steps: a term may name its candidate.
+    // The peer uses the learner's own term increment, because a term may encode its candidate.
     let step = second - first;
     if step <= 0 || first > last {
         return Ok(None);
@@ -59,7 +62,7 @@ fn full(program: &Program, last: i128, is_late: bool) -> Result<Option<Broken>, 
 }
 
 impl World<'_> {
-    /// The first node wakes, and gets the first request that the second one ever sent.
+    /// Lets the first node time out, then delivers to it the second node's very first vote request.
     fn late(&mut self) -> Result<Option<Wrong>, Diagnostic> {
         let request = Act::Arrives(1, 0, 1);
         match self.act(Act::Wakes(0))? {
@@ -68,7 +71,7 @@ impl World<'_> {
         }
     }
 
-    /// A node wakes, and what it gives to the net is not looked at.
+    /// Calls the `wake` handler of `node` and returns its `Net` without processing the output.
     fn speak(&mut self, node: usize) -> Result<Value, Diagnostic> {
         let mut net = [Value::clone(&self.net)];
         self.program.call("Elector::wake", Some(Rc::make_mut(&mut self.nodes[node])), &mut net)?;
@@ -76,7 +79,7 @@ impl World<'_> {
         Ok(net)
     }
 
-    /// The term for which somebody asks last.
+    /// Returns the term of the last message sent through `net`.
     fn asked(&self, net: &Value) -> Option<i128> {
         let [_, Value::Variant(_, parts)] = net.parts().get(self.fields.0)?.parts().last()?.parts() else {
             return None;
@@ -84,7 +87,7 @@ impl World<'_> {
         if let [Value::Int(term)] = parts[..] { Some(term) } else { None }
     }
 
-    /// Writes another term into all that is sent.
+    /// Overwrites the term in every message sent through `net`.
     fn set_asked(&self, net: &mut Value, term: i128) {
         if let Value::List(fields) = net
             && let Some(Value::List(sent)) = fields.get_mut(self.fields.0)

@@ -1,10 +1,11 @@
-//! Short runs that show at once what is often wrong with the counting of votes, before all small runs are looked at.
+//! Short scripted runs that expose common vote-counting mistakes. They are tried before the breadth-first
+//! search.
 
 use lightcone_interpreter::{Diagnostic, Program};
 
 use super::{Act, Bad, World};
 
-/// A vote arrives before its term is over, and one for the next term after that.
+/// A run in which a candidate receives one vote, starts the next term, and receives one vote for that term.
 const IN_TIME: &[Act] = &[
     Act::Wakes(0),
     Act::Arrives(0, 1, 1),
@@ -14,7 +15,8 @@ const IN_TIME: &[Act] = &[
     Act::Arrives(2, 0, 0),
 ];
 
-/// The acts of each run, and how many nodes it has. Questions have odd numbers, answers even ones.
+/// The scripted runs, as (number of nodes, actions). Vote requests have odd sequence numbers and replies have
+/// even ones.
 const PLANS: [(usize, &[Act]); 7] = [
     // One vote arrives three times.
     (
@@ -27,7 +29,7 @@ const PLANS: [(usize, &[Act]); 7] = [
             Act::Arrives(1, 0, 0),
         ],
     ),
-    // A vote for the first term arrives when the second one has begun, and then one for that.
+    // A vote for the first term arrives during the second, followed by a vote for the second.
     (
         4,
         &[
@@ -39,11 +41,11 @@ const PLANS: [(usize, &[Act]); 7] = [
             Act::Arrives(2, 0, 0),
         ],
     ),
-    // It arrives in time, and counts no more in the next term.
+    // A vote arrives within its term and must not count in the next.
     (4, IN_TIME),
-    // The same where one vote more is counted: the own one, again.
+    // The same, for solutions that also count their own vote a second time.
     (6, IN_TIME),
-    // A vote arrives again, and another one has arrived in between.
+    // A vote is duplicated, with another vote arriving between the two copies.
     (
         7,
         &[
@@ -67,7 +69,7 @@ const PLANS: [(usize, &[Act]); 7] = [
             Act::Arrives(2, 0, 0),
         ],
     ),
-    // Someone who has begun a later term is asked for a vote in the one before.
+    // A node that has started a later term is asked to vote in the previous one.
     (
         3,
         &[
