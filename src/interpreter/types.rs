@@ -406,7 +406,7 @@ mod tests {
     }
 
     #[test]
-    fn a_type_that_doubles_is_refused_before_it_is_written_out() {
+    fn exponentially_large_types_are_rejected_before_expansion() {
         let pairs = |times| {
             format!(
                 "fn f() {{ let a0 = (1u8, 1u8); {} }}",
