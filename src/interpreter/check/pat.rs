@@ -1,4 +1,5 @@
-//! Patterns. References are followed where the text leaves that out, and what is bound then is a reference.
+//! Type checking of patterns, including match ergonomics: references are dereferenced implicitly, and the
+//! bindings then become references.
 
 use syn::Pat as Text;
 
@@ -10,14 +11,14 @@ use crate::ir::{Binding, Ir, Pat};
 use crate::types::{Name, Ty};
 use crate::value::Value;
 
-/// Whether names are bound to the value itself, or to a reference, mutable if the flag is set.
+/// The default binding mode of a pattern: by value, or by reference (mutable if the flag is set).
 #[derive(Clone, Copy)]
 enum Mode {
     Whole,
     Lent(bool),
 }
 
-/// Where a pattern begins.
+/// Returns the source position at which a pattern starts.
 pub(super) fn start(of: &Text) -> Spot {
     let path =
         |path: &syn::Path| path.segments.first().map_or_else(Spot::default, |it| it.ident.span().into());
@@ -40,13 +41,14 @@ pub(super) fn start(of: &Text) -> Spot {
 }
 
 impl Checker<'_> {
-    /// Reads a pattern for a value of this type. Its names are visible from now on.
+    /// Checks a pattern against the type `ty`, and brings its bindings into scope.
     pub(super) fn pattern(&mut self, of: &Text, ty: &Ty) -> Result<Pat, Diagnostic> {
         let first = self.names.len();
         self.pat(of, ty, Mode::Whole, first)
     }
 
-    /// A parameter that stands in a slot already. A plain name is the slot itself.
+    /// Checks the pattern of a parameter whose argument is stored in `slot`. A plain identifier names that
+    /// slot directly.
     pub(super) fn parameter(&mut self, of: &Text, slot: u16, ty: &Ty) -> Result<Pat, Diagnostic> {
         if let Text::Type(typed) = of {
             let written = self.written(&typed.ty)?;
@@ -79,7 +81,8 @@ impl Checker<'_> {
         }
     }
 
-    /// `match rule { Wait => … }` would take every value and call it `Wait`.
+    /// Rejects a binding named like a variant of the matched enum. In `match rule { Wait => … }`, `Wait`
+    /// would bind every value.
     fn is_no_variant(&self, name: &syn::PatIdent, ty: &Ty) -> Result<(), Diagnostic> {
         let mut ty = self.look(ty);
         while let Ty::Ref(_, to) = &ty {
@@ -121,7 +124,7 @@ impl Checker<'_> {
                 let names = self.names.len();
                 let mut expected: Option<Vec<String>> = None;
                 for case in &of.cases {
-                    // The second case binds the names of the first again, in the same slots.
+                    // Later alternatives bind the same names to the same slots.
                     let before = self.names.len();
                     cases.push(self.pat(case, ty, mode, first)?);
                     let mut bound = names_of(&cases[cases.len() - 1], &self.slots);
@@ -154,7 +157,7 @@ impl Checker<'_> {
         self.through(ty, mode, |checker, ty, mode| checker.shape(of, ty, mode, first))
     }
 
-    /// Follows references up to what the pattern is about.
+    /// Implicitly dereferences `ty`, then calls `read` with the inner type and the adjusted binding mode.
     fn through(
         &mut self,
         ty: &Ty,
@@ -211,7 +214,7 @@ impl Checker<'_> {
         Ok(Pat::Bind(slot, binding, inner))
     }
 
-    /// A name that is no new variable: a variant or a constant.
+    /// Lowers a name in a pattern that refers to a variant or constant rather than a new binding.
     fn known_pat(&mut self, target: Target, ty: &Ty, at: Spot) -> Result<Pat, Diagnostic> {
         match target {
             Target::Make(of, _, variant) => {
@@ -257,7 +260,8 @@ impl Checker<'_> {
         }
     }
 
-    /// The type, its name and the variant that a pattern names; it must be able to have the type of what is looked at.
+    /// Resolves the path of a struct or variant pattern, and unifies its type with `ty`. Returns the type,
+    /// its name and the variant index.
     fn made_by(
         &mut self,
         path: &syn::Path,
@@ -373,7 +377,7 @@ impl Checker<'_> {
         }
     }
 
-    /// The parts of a tuple, where `..` may stand for some.
+    /// Checks the subpatterns of a tuple or tuple struct, where `..` may skip some fields.
     fn parts(
         &mut self,
         texts: &syn::punctuated::Punctuated<Text, syn::Token![,]>,
@@ -428,7 +432,7 @@ impl Checker<'_> {
             };
             if let Some(name) = named {
                 let bare = syn::PatIdent { subpat: None, ..name.clone() };
-                // Of an array as many are left as are not named.
+                // The rest of an array is a shorter array.
                 let rest = match length {
                     Some(length) => {
                         Ty::Array(Box::new(item.clone()), (length + 1).saturating_sub(slice.elems.len()))
@@ -447,7 +451,7 @@ impl Checker<'_> {
     }
 }
 
-/// The names that a pattern binds.
+/// Returns the names that a pattern binds.
 fn names_of(pat: &Pat, slots: &[crate::ir::Slot]) -> Vec<String> {
     let all = |parts: &mut dyn Iterator<Item = &Pat>| {
         parts.flat_map(|pat| names_of(pat, slots)).collect::<Vec<_>>()

@@ -1,4 +1,4 @@
-//! Names: variables, constants, functions, variants.
+//! Name resolution for variables, constants, functions and variants.
 
 use super::{Checker, Typed, nearest};
 use crate::builtin::{self, DURATION, ENTRY, FLOAT, FLOAT32};
@@ -13,20 +13,20 @@ use crate::text::in_crate;
 use crate::types::{Int, Name, Ty};
 use crate::value::Value;
 
-/// What a path leads to.
+/// The item that a path resolves to.
 pub(super) enum Target {
     /// A function, and the type before `::` if there is one.
     Function(Signature, Option<Ty>),
-    /// A variant or a struct, by its type, the type's name and the place of the variant.
+    /// A struct or variant constructor: its type, the type's name and the variant index.
     Make(Ty, Name, usize),
     Constant(String),
     /// A constant of the standard library.
     Value(Value, Ty),
-    /// `Default::default`, for the type that is wanted or the one before `::`.
+    /// `Default::default`, for the type before `::`, or the expected type if `None`.
     Default(Option<Ty>),
 }
 
-/// Modules of the standard library that may stand before a name.
+/// Module names that are ignored at the start of a path.
 const MODULES: [&str; 14] = [
     "std",
     "core",
@@ -45,8 +45,10 @@ const MODULES: [&str; 14] = [
 ];
 
 impl Checker<'_> {
-    /// The slot of a variable that can be named here. In a `move` closure it is the closure's own copy. So it is in others, if
-    /// it is a reference that stays the same: then the closure can outlive the variable.
+    /// Resolves a variable name to its slot.
+    ///
+    /// Inside a `move` closure, returns the slot of the captured copy. Other closures also copy immutable
+    /// variables of reference type, so that they can outlive those variables.
     pub(super) fn variable(&mut self, name: &str) -> Option<u16> {
         let place = self.names.iter().rposition(|(it, _)| it == name)?;
         let mut slot = self.names[place].1;
@@ -68,7 +70,7 @@ impl Checker<'_> {
         Some(slot)
     }
 
-    /// What a path means as a value.
+    /// Checks a path that is used as a value, such as a constant, variant or function.
     pub(super) fn path_value(
         &mut self,
         path: &syn::ExprPath,
@@ -112,7 +114,7 @@ impl Checker<'_> {
                 if let (Some(Ty::Fn(wanted, _)), true) =
                     (want.map(|want| self.look(want)), signature.has_self)
                 {
-                    // The receiver's type must be known before what it gives can be.
+                    // The receiver's type must be known before the return type can be computed.
                     for (param, wanted) in instance.params.iter().zip(&wanted) {
                         self.infer.unify(param, wanted);
                     }
@@ -125,7 +127,7 @@ impl Checker<'_> {
         }
     }
 
-    /// A closure that does nothing but call what was named.
+    /// Wraps a function or constructor in a closure that forwards its arguments.
     fn as_closure(
         &mut self,
         params: Vec<Ty>,
@@ -150,7 +152,7 @@ impl Checker<'_> {
         Ok(Typed { ir: Ir::Closure(id, at), ty: Ty::Fn(params, Box::new(gives)) })
     }
 
-    /// Whether an expression is a `static`, or a part of one.
+    /// Returns whether an expression is a `static`, or a field or element of one.
     pub(super) fn is_static(&self, of: &syn::Expr) -> bool {
         match super::bare(of) {
             syn::Expr::Field(field) => self.is_static(&field.base),
@@ -164,14 +166,14 @@ impl Checker<'_> {
         }
     }
 
-    /// A constant's value, worked out where it is named.
+    /// Lowers a use of a constant by inlining its definition.
     pub(super) fn constant(&mut self, name: &str, at: Spot) -> Result<Typed, Diagnostic> {
         let constant = self.declared.constants.get(name).ok_or_else(|| self.no_value(name, at))?;
         if self.constants.iter().any(|it| it == name) {
             return Err(Diagnostic::reading(at, format!("`{name}` needs its own value")));
         }
         self.constants.push(name.to_owned());
-        // What is visible here is not visible there.
+        // Local variables are not in scope in the constant's definition.
         let names = std::mem::take(&mut self.names);
         let scope = std::mem::replace(&mut self.scope, constant.scope.clone());
         let value = self.value(constant.value, &constant.ty);
@@ -182,7 +184,7 @@ impl Checker<'_> {
         Ok(Typed { ir: value, ty: constant.ty.clone() })
     }
 
-    /// Works out what is known without running, so that a constant can stand in a pattern.
+    /// Folds constant integer arithmetic, so that the result can be used in a pattern.
     fn folded(&self, ir: Ir) -> Result<Ir, &'static str> {
         let Ir::Math(math, ty, a, b, at) = ir else { return Ok(ir) };
         match (self.folded(*a)?, self.folded(*b)?, self.infer.done(&self.made.types[ty as usize])) {
@@ -193,7 +195,8 @@ impl Checker<'_> {
         }
     }
 
-    /// The fields of a variant or struct, for a type whose arguments are known.
+    /// Returns the names and types of a struct's or variant's fields, with the type arguments of `ty`
+    /// substituted.
     pub(super) fn fields(&self, ty: &Ty, of: &Name, variant: usize) -> Vec<(Name, Ty)> {
         let own = &self.declared.world.types[of];
         let args = if let Ty::Named(_, args) = ty { args.as_slice() } else { &[] };
@@ -204,7 +207,7 @@ impl Checker<'_> {
             .collect()
     }
 
-    /// A type by its name, with arguments that are still to be found out.
+    /// Resolves a type name, using fresh inference variables for any type arguments missing from `args`.
     pub(super) fn open_type(&mut self, mut name: &str, args: &[Ty]) -> Option<Ty> {
         if name == "Self" {
             return self.scope.on.clone();
@@ -233,7 +236,7 @@ impl Checker<'_> {
         Some(Ty::Named(name.into(), args.collect()))
     }
 
-    /// The names of a path with what `use` brought in, without modules.
+    /// Returns a path's segments with imports expanded and leading modules removed.
     pub(super) fn names_of(&self, path: &syn::Path) -> Vec<String> {
         let mut names: Vec<String> = path.segments.iter().map(|it| it.ident.to_string()).collect();
         let imports = [&self.scope.imports, &self.declared.world.imports];
@@ -308,7 +311,7 @@ impl Checker<'_> {
         Ok(target)
     }
 
-    /// The type of an alias in an expression, where its arguments may be left out.
+    /// Expands a type alias in an expression, where its type arguments may be omitted.
     fn open_alias(&mut self, alias: &syn::ItemType, args: &[Ty], at: Spot) -> Result<Ty, Diagnostic> {
         let mut args = args.to_vec();
         if args.is_empty() {
@@ -317,7 +320,8 @@ impl Checker<'_> {
         self.declared.expand(alias, &args, &self.scope, at)
     }
 
-    /// What a path before `{` means. A struct hides an imported variant of its name there.
+    /// Resolves the path of a struct literal or pattern. There, a struct shadows an imported variant of the
+    /// same name.
     pub(super) fn struct_target(&mut self, path: &syn::ExprPath) -> Result<Target, Diagnostic> {
         let (target, declared) = (self.target(path), self.declared);
         let types = &declared.world.types;
@@ -344,7 +348,7 @@ impl Checker<'_> {
         }
     }
 
-    /// What a name in a pattern means, if it is more than a new variable.
+    /// Resolves an identifier in a pattern to an existing item, or returns `None` if it names none.
     pub(super) fn alone(&mut self, name: &str) -> Option<Target> {
         let imports = [&self.scope.imports, &self.declared.world.imports];
         let full = imports.into_iter().find_map(|it| it.names.get(name)).cloned();
@@ -360,7 +364,7 @@ impl Checker<'_> {
         }
     }
 
-    /// What a single name means, variables apart.
+    /// Resolves an unqualified name to a constant, function, variant or struct, ignoring local variables.
     pub(super) fn free(&mut self, name: &str) -> Option<Target> {
         let world = &self.declared.world;
         if self.declared.constants.contains_key(name) {
@@ -400,7 +404,7 @@ impl Checker<'_> {
         }
     }
 
-    /// What `of::name` means.
+    /// Resolves the path `of::name`.
     fn member(
         &mut self,
         of: &str,
@@ -439,7 +443,7 @@ impl Checker<'_> {
                 Ty::named(if of == "f32" { FLOAT32 } else { FLOAT }, []),
             ));
         }
-        // A log's `struct Entry` does not hide that of a map.
+        // A user's `struct Entry`, such as a log entry, does not hide the variants of a map's `Entry`.
         let is_of_map = of == "Entry"
             && matches!(name, "Occupied" | "Vacant")
             && self
@@ -475,7 +479,7 @@ impl Checker<'_> {
         self.member_of(ty, name, last)
     }
 
-    /// What `name` means behind a type.
+    /// Resolves `name` as an associated item or variant of the type `ty`.
     fn member_of(&mut self, ty: Ty, name: &str, last: Spot) -> Result<Target, Diagnostic> {
         match (&ty, name) {
             (Ty::Int(int), "MAX") => return Ok(Target::Value(Value::Int(int.max()), ty)),
@@ -530,7 +534,7 @@ impl Checker<'_> {
     }
 }
 
-/// `f64::MAX`, `consts::E` and their like.
+/// Returns the value of a standard float constant, such as `f64::MAX` or `consts::E`.
 fn float_constant(of: &str, name: &str) -> Option<f64> {
     Some(match (of, name) {
         ("f64", "MAX") => f64::MAX,

@@ -1,4 +1,4 @@
-//! Places: what can be borrowed, changed or moved away.
+//! Type checking of place expressions, which can be borrowed, assigned to or moved from.
 
 use super::{Checker, Inside, Typed, bare, start, words};
 use crate::builtin::STRING;
@@ -7,7 +7,7 @@ use crate::flow::Holds;
 use crate::ir::{At, Ir, Lent, Site};
 use crate::types::{Int, Ty};
 
-/// A place with its type, and who owns what is there.
+/// A place expression with its type and the owner of its value.
 #[derive(Clone)]
 pub(super) struct Placed {
     pub(super) at: At,
@@ -17,18 +17,19 @@ pub(super) struct Placed {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Owner {
-    /// The variable in this slot.
+    /// The value is owned by the variable in this slot.
     Variable(u16),
-    /// Nobody: a value that was just made.
+    /// The value is a temporary.
     Nobody,
-    /// Whoever lent it, to be changed if the flag is set; the reference is in this slot, if it has a name.
+    /// The value is behind a reference. Holds whether it is mutable, and the reference's slot if it is a
+    /// variable.
     Lender(bool, Option<u16>),
-    /// A list, whose items cannot be moved away one by one.
+    /// The value is a list element, which cannot be moved out. Holds the list's owner.
     List(Box<Owner>),
 }
 
 impl Checker<'_> {
-    /// The place that an expression names; a value without one gets a place.
+    /// Checks an expression as a place, storing it in a temporary if it is not a place expression.
     pub(super) fn place(&mut self, of: &syn::Expr) -> Result<Placed, Diagnostic> {
         let placed = self.place_of_any_size(of);
         self.within_size(placed, |placed| &placed.ty, of)
@@ -49,7 +50,7 @@ impl Checker<'_> {
             syn::Expr::Unary(syn::ExprUnary { op: syn::UnOp::Deref(sign), expr, .. }) => {
                 let inner = self.place(expr)?;
                 let ty = self.known(&inner.ty, start(expr))?;
-                // A closure behind a reference has the type of the closure.
+                // A reference to a closure has the same type as the closure.
                 if let Ty::Fn(..) = ty {
                     return Ok(inner);
                 }
@@ -80,10 +81,10 @@ impl Checker<'_> {
         Ok(self.put(value))
     }
 
-    /// Gives a value a place.
+    /// Stores a value in a temporary, or in a static if it is constant, and returns that place.
     pub(super) fn put(&mut self, value: Typed) -> Placed {
         let at = match value.ir {
-            // A constant that is borrowed lives as long as the program.
+            // A borrowed constant has the `'static` lifetime.
             Ir::Const(value) => {
                 self.made.statics.push(value);
                 At::Static((self.made.statics.len() - 1) as u16)
@@ -93,7 +94,8 @@ impl Checker<'_> {
         Placed { at, ty: value.ty, owner: Owner::Nobody }
     }
 
-    /// The place for a shared borrow. If it is in a constant expression, that lives as long as the program.
+    /// Promotes a constant temporary to a static, so that a shared borrow of it has the `'static` lifetime.
+    /// Other places are unchanged.
     pub(super) fn promoted(&mut self, at: At) -> At {
         match at {
             At::Part(of, part) => At::Part(Box::new(self.promoted(*of)), part),
@@ -113,12 +115,12 @@ impl Checker<'_> {
         }
     }
 
-    /// What the reference, box or `String` at a place points to.
+    /// Dereferences a place that holds a reference, `Box` or `String`. Returns `None` for other types.
     pub(super) fn follow(&self, of: Placed) -> Option<Placed> {
         match self.look(&of.ty) {
             Ty::Ref(is_mutable, to) => {
                 let slot = if let At::Slot(slot) = of.at { Some(slot) } else { None };
-                // Through `&` nothing can be changed, even where a `&mut` stands behind it.
+                // Nothing can be mutated through a `&`, even if it points to a `&mut`.
                 let is_mutable = is_mutable && !matches!(of.owner, Owner::Lender(false, _));
                 Some(Placed {
                     at: At::Deref(Box::new(of.at)),
@@ -158,7 +160,7 @@ impl Checker<'_> {
         }
     }
 
-    /// The place and type of a field.
+    /// Returns the index and type of the field `name` of the type `of`.
     fn part(&self, of: &Ty, name: &str) -> Option<(u16, Ty)> {
         match self.look(of) {
             Ty::Tuple(parts) => {
@@ -265,7 +267,7 @@ impl Checker<'_> {
         }
     }
 
-    /// `map[&key]`: what `get` gives, or a panic.
+    /// Lowers `map[&key]` to a call of `get` that panics if the key is missing.
     fn index_map(&mut self, index: &syn::ExprIndex, map: Placed, args: &[Ty]) -> Result<Placed, Diagnostic> {
         let at = start(&index.index);
         let key = self.key(&index.index, &args[0])?;
@@ -283,7 +285,7 @@ impl Checker<'_> {
         Ok(self.follow(found).expect("it is a reference"))
     }
 
-    /// The bounds of a range that cuts a list: the end is the first that is left out, or missing.
+    /// Lowers a slicing range to a list of its start and, if present, its exclusive end.
     pub(super) fn stretch(&mut self, range: &syn::ExprRange) -> Result<Ir, Diagnostic> {
         let usize = Ty::Int(Int::Usize);
         let first = match &range.start {
@@ -306,7 +308,7 @@ impl Checker<'_> {
         Ok(Ir::List(vec![first, end]))
     }
 
-    /// The bounds of a range that has a value, as [`Checker::stretch`] has them.
+    /// Converts an evaluated range to slice bounds in the format of [`Checker::stretch`].
     pub(super) fn bounds(&mut self, range: Typed, is_closed: bool, at: Spot) -> Ir {
         if !is_closed {
             return range.ir;
@@ -322,14 +324,14 @@ impl Checker<'_> {
         )
     }
 
-    /// Tells the closures that are being read that a variable is changed.
+    /// Marks the enclosing closures that capture the variable in `slot` as mutating their captures.
     fn note_change(&self, slot: u16) {
         let is_around =
             |closure: &&Inside| slot < closure.first || closure.taken.iter().any(|(_, inner)| *inner == slot);
         self.closures.iter().filter(is_around).for_each(|closure| closure.changes.set(true));
     }
 
-    /// Makes sure that what is at a place may be changed. `deed` is "assign to" or "borrow".
+    /// Checks that a place is mutable. `deed` is the verb for the error message: "assign to" or "borrow".
     pub(super) fn may_change(&self, placed: &Placed, of: &syn::Expr, deed: &str) -> Result<(), Diagnostic> {
         let at = start(of);
         let words = words(of);
@@ -381,7 +383,7 @@ impl Checker<'_> {
         }
     }
 
-    /// The value at a place, copied or moved away.
+    /// Reads the value at a place, by copy or by move.
     pub(super) fn take(&mut self, placed: Placed, of: &syn::Expr) -> Result<Typed, Diagnostic> {
         let at = start(of);
         if let (At::Temp(_, value), Owner::Nobody) = (&placed.at, &placed.owner) {
@@ -394,7 +396,7 @@ impl Checker<'_> {
         if let (Owner::Variable(slot), Ty::Ref(true, _)) = (&placed.owner, self.look(&placed.ty)) {
             self.note_change(*slot);
         }
-        // A reference that may change something is lent on where it is handed over.
+        // A mutable reference is reborrowed rather than moved.
         if self.has(&placed.ty, "Copy") || matches!(self.look(&placed.ty), Ty::Ref(true, _)) {
             return Ok(Typed { ir: Ir::Copy(placed.at, at), ty: placed.ty });
         }

@@ -1,6 +1,8 @@
-//! Chooses between a type's own method and one of a standard trait that has the same name, such as `max` or `cmp`.
+//! Chooses between a type's inherent method and a standard trait method of the same name, such as `max` or
+//! `cmp`.
 //!
-//! `rustc` tries the receiver as it is, then borrowed, then dereferenced. The type's own method wins only a tie.
+//! `rustc` tries the receiver by value, then borrowed, then dereferenced. The inherent method has priority
+//! only within the same step.
 
 use syn::Expr;
 
@@ -8,7 +10,7 @@ use super::{Checker, bare};
 use crate::library::{self, Signature};
 use crate::types::Ty;
 
-/// Which methods of a name are passed over.
+/// Which of two methods with the same name, inherent or from a standard trait, is ignored during resolution.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Skipped {
     Neither,
@@ -31,7 +33,7 @@ impl Checker<'_> {
             return Skipped::OfTrait;
         }
         let is_beside = world.types.get(of).is_some_and(|ty| ty.written(name).is_none());
-        // A call that only fits the own method keeps it, since stored programs were accepted so.
+        // A call that fits only the inherent method resolves to it, so that saved programs keep compiling.
         if !is_beside || args.len() + 1 != standard.params.len() {
             return Skipped::Neither;
         }
@@ -52,7 +54,7 @@ impl Checker<'_> {
 }
 
 impl Skipped {
-    /// The method that is meant where the usual search has found `found`.
+    /// Applies this precedence rule to `found`, the result of normal method lookup.
     pub(super) fn choose(self, found: &Signature) -> Option<&Signature> {
         let standard = || library::find("Any", &found.name);
         match self {
@@ -63,7 +65,8 @@ impl Skipped {
     }
 }
 
-/// The order in which receivers are tried: `self`, `&self`, `&mut self`, none.
+/// Returns the lookup rank of a method's receiver: 0 for `self`, 1 for `&self`, 2 for `&mut self` and 3 for
+/// none.
 fn rank(method: &Signature) -> u8 {
     match method.params.first().filter(|_| method.has_self) {
         Some(Ty::Ref(is_mutable, _)) => 1 + u8::from(*is_mutable),

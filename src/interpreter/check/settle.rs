@@ -1,4 +1,4 @@
-//! What is asked of types that were not known when it was asked.
+//! Resolves trait obligations that were deferred because their types were not yet inferred.
 
 use super::{Checker, Pending, Typed};
 use crate::builtin::{BOOL_ERROR, CHAR, DURATION, FLOAT_ERROR, HEAP, INT_ERROR, INTO_STRING, STRING};
@@ -6,21 +6,21 @@ use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::Ir;
 use crate::types::{Int, Ty};
 
-/// How far a question about a type came.
+/// The result of trying to resolve a trait obligation.
 pub(super) enum Answer {
     Yes,
     NotYet,
-    /// With a way out, or nothing.
+    /// The obligation fails, with an error message and a help text that may be empty.
     No(String, &'static str),
 }
 
 impl Checker<'_> {
-    /// Asks that a type has a trait.
+    /// Registers a deferred obligation that `ty` implements the trait `of`.
     pub(super) fn ask(&mut self, ty: &Ty, of: &str, at: Spot) {
         self.pending.push(Pending { ty: ty.clone(), of: Ty::named(of, []), at });
     }
 
-    /// A type that must be known here.
+    /// Resolves a type that must be known at this point, or fails with "type annotations needed".
     pub(super) fn known(&mut self, ty: &Ty, at: Spot) -> Result<Ty, Diagnostic> {
         if matches!(self.look(ty), Ty::Var(_)) && !self.infer.is_open_number(ty) {
             self.settle()?;
@@ -34,7 +34,8 @@ impl Checker<'_> {
         }
     }
 
-    /// The same where `rustc` can wait for what follows.
+    /// Like `known`, but for positions where `rustc` could infer the type later. An unknown type is therefore
+    /// reported as unsupported.
     pub(super) fn inferred(&mut self, ty: &Ty, at: Spot) -> Result<Ty, Diagnostic> {
         self.known(ty, at).map_err(|fault| match fault.what.as_str() {
             "type annotations needed" => Diagnostic::unsupported(at, "the type of this", &fault.help),
@@ -42,7 +43,7 @@ impl Checker<'_> {
         })
     }
 
-    /// Whether it is a sum of which nobody has said what it is.
+    /// Returns whether `ty` is the still unresolved result type of a `sum` or `product` call.
     pub(super) fn is_unknown_sum(&self, ty: &Ty) -> bool {
         let ty = self.look(ty);
         self.pending.iter().any(|it| {
@@ -51,7 +52,8 @@ impl Checker<'_> {
         })
     }
 
-    /// Whether `?` turns an error into another. If `to` is new, or waits for another `?`, this is asked when it is known.
+    /// Returns whether `?` can convert the error type `from` to `to`. Defers the check if `to` is a fresh
+    /// variable or still depends on inference.
     pub(super) fn raise(&mut self, from: &Ty, to: &Ty, is_new: bool, at: Spot) -> bool {
         let to = self.look(to);
         if is_new
@@ -64,7 +66,8 @@ impl Checker<'_> {
         self.converts_error(from, &to, at)
     }
 
-    /// A `&str` is the same value as a `String`, so that conversion needs no code.
+    /// Returns whether the error type `from` converts to `to`. Converting `&str` to `String` needs no code,
+    /// since both have the same representation.
     fn converts_error(&mut self, from: &Ty, to: &Ty, at: Spot) -> bool {
         if let Some(answer) = self.own_conversion(from, to, at) {
             return matches!(answer, Answer::Yes);
@@ -72,7 +75,7 @@ impl Checker<'_> {
         to.is(STRING) && self.infer.full(from) == Ty::Str.to(false) || self.infer.unify(from, to)
     }
 
-    /// Answers what can be answered by now.
+    /// Resolves the pending trait obligations whose types are now known.
     pub(super) fn settle(&mut self) -> Result<(), Diagnostic> {
         for question in std::mem::take(&mut self.pending) {
             match self.answer(&question) {
@@ -84,7 +87,7 @@ impl Checker<'_> {
         Ok(())
     }
 
-    /// Answers all, at the end of a function.
+    /// Resolves all remaining trait obligations at the end of a function.
     pub(super) fn settle_all(&mut self) -> Result<(), Diagnostic> {
         loop {
             let before = self.pending.len();
@@ -106,7 +109,7 @@ impl Checker<'_> {
                     _ => "write its type where it gets its value, as in `let x: u64`",
                 }));
             }
-            // What is left has numbers of which nothing more is known: they are `i32` from now on.
+            // Any remaining integer variables default to `i32`.
             for ty in [&question.ty].into_iter().chain(args) {
                 let done = self.infer.done(ty);
                 self.infer.unify(ty, &done);
@@ -314,7 +317,7 @@ impl Checker<'_> {
         Answer::No(self.mismatch(expected, found, Spot::default()).what, "")
     }
 
-    /// Whether items can be collected into a type.
+    /// Checks whether items of type `item` can be collected into the type `into`.
     fn collects(&mut self, into: &Ty, item: &Ty) -> Answer {
         let no = |checker: &Self| {
             let what = format!(
@@ -376,7 +379,8 @@ impl Checker<'_> {
         }
     }
 
-    /// What a signature says it gives, with `Item<…>`, `Target<…>`, `Unsigned<…>` and `Dereferenced<…>` worked out.
+    /// Evaluates the type projections `Item<…>`, `Target<…>`, `Unsigned<…>` and `Dereferenced<…>` in a
+    /// signature's return type.
     pub(super) fn project(&mut self, ty: &Ty, at: Spot) -> Result<Ty, Diagnostic> {
         let mut fault = None;
         let ty = ty.map(&mut |it| {
@@ -429,7 +433,7 @@ impl Checker<'_> {
         fault.map_or(Ok(ty), Err)
     }
 
-    /// An iterator over anything that has items of this type.
+    /// Converts a value to an iterator over `item`, like `IntoIterator::into_iter`.
     pub(super) fn each(&mut self, value: Typed, item: &Ty, at: Spot) -> Result<Ir, Diagnostic> {
         self.inferred(&value.ty, at)?;
         let ty = self.infer.full(&value.ty);
@@ -464,7 +468,8 @@ impl Checker<'_> {
         if self.infer.unify(found, item) { Ok(ir) } else { Err(self.mismatch(item, found, at)) }
     }
 
-    /// As [`Checker::each`]; where references to small values are given, these are copied.
+    /// Converts a value to an iterator like [`Checker::each`], but copies the items if they are references to
+    /// a `Copy` type.
     pub(super) fn copies(&mut self, value: Typed, item: &Ty, at: Spot) -> Result<Ir, Diagnostic> {
         let found = self.infer.fresh();
         let ir = self.each(value, &found, at)?;
@@ -482,7 +487,8 @@ impl Checker<'_> {
         self.same_items(ir, &found, &item, at)
     }
 
-    /// As [`Checker::each`], for the keys and values of a map: `mine.extend(&theirs)` copies both.
+    /// Converts a value to an iterator of map entries like [`Checker::each`], but copies borrowed keys and
+    /// values, as in `mine.extend(&theirs)`.
     pub(super) fn copied_pairs(&mut self, value: Typed, pair: &[Ty], at: Spot) -> Result<Ir, Diagnostic> {
         let (found, item) = (self.infer.fresh(), Ty::Tuple(pair.to_vec()));
         let ir = self.each(value, &found, at)?;

@@ -1,4 +1,4 @@
-//! Expressions that make a struct or a variant.
+//! Type checking of expressions that construct a struct or enum variant.
 
 use syn::Expr;
 
@@ -11,12 +11,13 @@ use crate::ir::{At, Ir};
 use crate::types::{Name, Ty};
 
 impl Checker<'_> {
-    /// [`Checker::fields`] for a type whose arguments may follow from the fields' values.
+    /// Like [`Checker::fields`], but defers associated types, since the type arguments may be inferred from
+    /// the field values.
     fn open_fields(&mut self, ty: &Ty, of: &Name, variant: usize, at: Spot) -> Vec<(Name, Ty)> {
         self.fields(ty, of, variant).into_iter().map(|(name, ty)| (name, self.normalised(&ty, at))).collect()
     }
 
-    /// `Some(1)`, `Lamport(0)`.
+    /// Checks a tuple struct or tuple variant constructor, such as `Some(1)` or `Lamport(0)`.
     pub(super) fn make_tuple(
         &mut self,
         ty: Ty,
@@ -35,7 +36,7 @@ impl Checker<'_> {
         }
         let fields = self.open_fields(&ty, of, variant, at);
         self.count(args.len(), fields.len(), if is_enum { "variant" } else { "struct" }, at)?;
-        // Only a hint: `Some(&x)` may still become an `Option<&T>` of another kind.
+        // The expected type is only a hint: `Some(&x)` may still be coerced to a different `Option<&T>`.
         if let Some(Ty::Named(wanted, types)) = want.map(|want| self.look(want))
             && wanted == *of
             && let Ty::Named(_, mine) = &ty
@@ -52,7 +53,7 @@ impl Checker<'_> {
         Ok(Typed { ir: made(is_enum, variant, args), ty })
     }
 
-    /// `Lamport { time: 0 }`.
+    /// Checks a struct literal such as `Lamport { time: 0 }`.
     pub(super) fn make_struct(
         &mut self,
         make: &syn::ExprStruct,
@@ -69,7 +70,7 @@ impl Checker<'_> {
         }
         let fields = self.open_fields(&ty, &of, variant, at);
         let is_enum = self.declared.world.types[&of].is_enum;
-        // Fields are worked out in the order of the text, and kept in the order of the declaration.
+        // Fields are evaluated in source order, but stored in declaration order.
         let mut steps = Vec::new();
         let mut parts: Vec<Option<Ir>> = vec![None; fields.len()];
         let in_order = make.rest.is_none()
@@ -101,7 +102,7 @@ impl Checker<'_> {
         if let Some(rest) = &make.rest
             && is_named(rest)
         {
-            // Only the parts that are missing are taken.
+            // Move only the missing fields out of the base.
             let base = self.place(rest)?;
             if !self.infer.unify(&base.ty, &ty) {
                 return Err(self.mismatch(&ty, &base.ty, start(rest)));
@@ -144,7 +145,8 @@ impl Checker<'_> {
     }
 }
 
-/// Whether it is a variable or a part of one: reading it twice does nothing twice.
+/// Returns whether an expression is a variable or part of one, and so can be evaluated twice without side
+/// effects.
 fn is_named(of: &Expr) -> bool {
     match bare(of) {
         Expr::Path(path) => path.path.get_ident().is_some(),
@@ -160,7 +162,7 @@ fn is_named(of: &Expr) -> bool {
 fn made(is_enum: bool, variant: usize, parts: Vec<Ir>) -> Ir {
     let constant = |part: &Ir| if let Ir::Const(value) = part { Some(value.clone()) } else { None };
     match parts.iter().map(constant).collect::<Option<Vec<_>>>() {
-        // A constant can be borrowed for as long as one likes.
+        // A constant can be borrowed for `'static`.
         Some(values) if is_enum => Ir::Const(crate::value::Value::Variant(variant as u16, values)),
         Some(values) => Ir::Const(crate::value::Value::List(values)),
         None if is_enum => Ir::Variant(variant as u16, parts),

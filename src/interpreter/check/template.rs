@@ -1,4 +1,4 @@
-//! Reads the text of `format!` and its kin into pieces, and finds the value of each placeholder.
+//! Parses the format strings of `format!` and related macros, and resolves each placeholder to its argument.
 
 use syn::Expr;
 use syn::ext::IdentExt as _;
@@ -6,24 +6,25 @@ use syn::ext::IdentExt as _;
 use crate::diagnostic::Diagnostic;
 use crate::ir::{Align, Count, Piece, Style};
 
-/// A value behind the text, or a variable that the text names.
+/// A format argument, either passed after the format string or captured by name inside it.
 pub(super) struct Argument {
     name: String,
     pub(super) value: Expr,
     pub(super) is_displayed: bool,
     pub(super) is_debugged: bool,
-    /// Whether it is a width or a precision.
+    /// Whether the argument is used as a width or precision.
     pub(super) is_count: bool,
 }
 
 struct Reader<'a> {
     lit: &'a syn::LitStr,
     args: Vec<Argument>,
-    /// The place of the value that the next `{}` takes.
+    /// The index of the argument that the next `{}` consumes.
     next: usize,
 }
 
-/// `is_value` says that the program gets to see the text, so that nothing may be written otherwise than `rustc` has it.
+/// Parses a format string into pieces and arguments. `is_value` means that the program can observe the
+/// result, so it must match `rustc`'s output exactly.
 pub(super) fn read(
     lit: &syn::LitStr,
     values: &[Expr],
@@ -46,7 +47,7 @@ pub(super) fn read(
         }
         let inner: String = rest.by_ref().take_while(|c| *c != '}').collect();
         let (name, how) = inner.split_once(':').unwrap_or((&inner, ""));
-        // What is printed has one line.
+        // Keep printed output on one line.
         let how = if how == "#?" && !is_value { "?" } else { how };
         let Some(style) = reader.style(how)?.filter(|_| c == '{') else {
             let fault = Diagnostic::reading(lit.span(), format!("`{{{inner}}}` isn't known here"));
@@ -67,7 +68,8 @@ impl Argument {
 }
 
 impl Reader<'_> {
-    /// The place of the value with this name or number; without either, of the next one.
+    /// Returns the index of the argument with this name or number, or of the next positional argument if
+    /// `name` is empty.
     fn place(&mut self, name: &str) -> Result<usize, Diagnostic> {
         let place = if name.is_empty() {
             self.next += 1;
@@ -98,7 +100,7 @@ impl Reader<'_> {
         Ok(place)
     }
 
-    /// What stands behind the colon, if all of it is known.
+    /// Parses the format specification after the colon. Returns `None` if any part is unsupported.
     fn style(&mut self, mut how: &str) -> Result<Option<Style<Count>>, Diagnostic> {
         let side = |sign: Option<char>| match sign? {
             '<' => Some(Align::Left),
@@ -118,7 +120,7 @@ impl Reader<'_> {
         Ok(how.is_empty().then_some(Style { fill, align, has_sign, has_zeros, width, precision, is_debug }))
     }
 
-    /// Takes a number or `name$` from the front.
+    /// Consumes a leading width or precision: a number or `name$`.
     fn count(&mut self, how: &mut &str) -> Result<Option<Count>, Diagnostic> {
         let is_name = |name: &str| !name.is_empty() && name.chars().all(|c| c.is_alphanumeric() || c == '_');
         if let Some((name, rest)) = how.split_once('$').filter(|(name, _)| is_name(name)) {
@@ -137,7 +139,7 @@ impl Reader<'_> {
     }
 }
 
-/// Takes a sign from the front, if it is there.
+/// Consumes `sign` if it is the next character, and returns whether it was.
 fn skip(how: &mut &str, sign: char) -> bool {
     how.strip_prefix(sign).map(|rest| *how = rest).is_some()
 }

@@ -1,4 +1,5 @@
-//! Bounds by the traits of `impls`: which `impl` satisfies one, which methods it gives, and what its associated types are.
+//! Trait resolution for the traits in `impls`: selects the `impl` that satisfies a bound, and finds its
+//! methods and associated types.
 
 use super::settle::Answer;
 use super::{Checker, Pending};
@@ -10,11 +11,11 @@ use crate::ir::{Ir, Site};
 use crate::library::{self, Code, Signature};
 use crate::types::Ty;
 
-/// How often one function may select an `impl`, and how deeply one selection may depend on others.
+/// Maximum number of `impl` selections per function. `MAX_DEPTH` limits their recursion depth.
 const MAX_SELECTIONS: u32 = 5_000;
 const MAX_DEPTH: u32 = 32;
 
-/// Counts the selections of a function, since an `impl` may require itself.
+/// Counters that bound `impl` selection in one function, since an `impl` may depend on itself.
 #[derive(Default)]
 pub(super) struct Selections {
     total: u32,
@@ -28,12 +29,13 @@ impl Pending {
 }
 
 impl Checker<'_> {
-    /// The type as far as it is known, with [`INTEGER`] for open numbers.
+    /// Resolves a type as far as it is inferred, with [`INTEGER`] in place of unresolved integer variables.
     pub(super) fn outlined(&self, ty: &Ty) -> Ty {
         self.infer.full(ty).map(&mut |part| self.infer.is_open_number(part).then(|| Ty::named(INTEGER, [])))
     }
 
-    /// The scope's bounds that can apply to these types, or else the program's `impl`s.
+    /// Returns the candidates that may implement the trait `of` for `types`: the matching bounds in scope, or
+    /// else the matching `impl`s.
     pub(super) fn candidates(&self, of: &str, types: &[Ty]) -> Vec<Impl> {
         let applies = |block: &Impl| {
             block.arguments(&types.iter().map(|ty| self.outlined(ty)).collect::<Vec<_>>()).is_some()
@@ -54,7 +56,8 @@ impl Checker<'_> {
         found
     }
 
-    /// Asks for a bound. One by a trait is tried at once, since it may tell the types of arguments.
+    /// Registers the obligation `ty: of`. A trait bound is tried immediately, since it may determine argument
+    /// types.
     pub(super) fn require(&mut self, ty: &Ty, of: &Ty, at: Spot) {
         let question = Pending { ty: self.normalised(ty, at), of: self.normalised(of, at), at };
         self.try_now(question);
@@ -66,7 +69,8 @@ impl Checker<'_> {
         }
     }
 
-    /// The type with a variable for each associated type, which is bound as soon as its `impl` is known.
+    /// Replaces each associated type in `ty` with an inference variable, which is resolved once its `impl` is
+    /// known.
     pub(super) fn normalised(&mut self, ty: &Ty, at: Spot) -> Ty {
         ty.map(&mut |part| {
             let (of, name, types) = part.as_member()?;
@@ -81,7 +85,7 @@ impl Checker<'_> {
         })
     }
 
-    /// The type of a field, without the associated types that are known by now.
+    /// Substitutes the associated types in a field's type that are already known.
     pub(super) fn reduced(&self, ty: Ty) -> Ty {
         if !ty.has_member() {
             return ty;
@@ -98,7 +102,8 @@ impl Checker<'_> {
         }
     }
 
-    /// Finds the only `impl` for these types. `member` names one of its associated types, and the type that this must be.
+    /// Selects the unique `impl` of the trait `of` for `types`. If given, `member` names an associated type
+    /// and the type that it must equal.
     fn select(&mut self, of: &str, types: &[Ty], member: Option<(&str, &Ty)>, at: Spot) -> Answer {
         let known: Vec<Ty> = types.iter().map(|ty| self.outlined(ty)).collect();
         if matches!(known[0], Ty::Var(_)) && of != FROM {
@@ -159,7 +164,7 @@ impl Checker<'_> {
         Answer::No(format!("the trait bound {bound} is not satisfied"), help)
     }
 
-    /// Lets open numbers be `i32` where that alone decides between several `impl`s.
+    /// Defaults integer variables in pending trait bounds to `i32`, to choose between several `impl`s.
     pub(super) fn default_numbers_in_bounds(&mut self) -> Result<(), Diagnostic> {
         let open = self.pending.iter().filter(|question| question.is_of_trait());
         for ty in
@@ -173,7 +178,8 @@ impl Checker<'_> {
         Ok(())
     }
 
-    /// Whether `from` converts to `to` by an `impl From` or a bound. Nothing leaves it to the library.
+    /// Checks a conversion from `from` to `to` through a user's `impl From` or a bound. Returns `None` to
+    /// defer to the standard library.
     pub(super) fn own_conversion(&mut self, from: &Ty, to: &Ty, at: Spot) -> Option<Answer> {
         let (source, target) = (self.outlined(from), self.outlined(to));
         let is_open = matches!(source, Ty::Var(_)) || matches!(target, Ty::Var(_)) && !source.is_opaque();
@@ -182,18 +188,19 @@ impl Checker<'_> {
             return None;
         }
         let candidates = self.candidates(FROM, &types);
-        // An open target follows from a bound, but not from an `impl`.
+        // An unknown target type can be inferred from a bound, but not from an `impl`.
         let is_told = !matches!(target, Ty::Var(_)) || candidates.iter().all(|block| block.owner.is_empty());
         (!candidates.is_empty() && is_told).then(|| self.select(FROM, &types, None, at))
     }
 
-    /// Whether the source of a conversion is open, and need not be the target itself.
+    /// Returns whether a conversion must be deferred because `from` is unknown and `to` has a `From`
+    /// implementation.
     pub(super) fn awaits_source(&self, from: &Ty, to: &Ty) -> bool {
         matches!(self.outlined(from), Ty::Var(_))
             && !self.candidates(FROM, std::slice::from_ref(to)).is_empty()
     }
 
-    /// The `Err` that `?` returns, converted by `From` in a program that has one.
+    /// Builds the `Err` value that `?` returns, applying a matching `From` conversion if there is one.
     pub(super) fn raised(&mut self, error: Ir, from: &Ty, to: &Ty, at: Spot) -> Ir {
         let (Ty::Named(_, from), Ty::Named(_, to)) = (from, to) else { return error };
         let ([_, from], [_, to]) = (&from[..], &to[..]) else { return error };
@@ -205,7 +212,8 @@ impl Checker<'_> {
         Ir::Native(crate::natives::CONVERT_ERROR, vec![error], Box::new(site))
     }
 
-    /// Refuses a call of a type's own `add(&self)`, where `rustc` would prefer `add(self)` of an imported operator trait.
+    /// Rejects a call to an inherent method such as `add(&self)` if `rustc` would instead choose `add(self)`
+    /// from an imported operator trait.
     pub(super) fn check_unambiguous(&self, ty: &Ty, method: &Signature, at: Spot) -> Result<(), Diagnostic> {
         let is_imported = |of: &str| {
             [&self.scope.imports, &self.declared.world.imports].iter().any(|imports| {
@@ -225,7 +233,8 @@ impl Checker<'_> {
         }
     }
 
-    /// The function `name` that a type has by a bound or an `impl`, unless `usual`, which it has otherwise, comes first.
+    /// Looks up the method `name` through bounds and trait `impl`s. Returns `usual`, the result of normal
+    /// lookup, if that has priority or no trait applies.
     pub(super) fn method_or(
         &self,
         ty: &Ty,
@@ -251,7 +260,7 @@ impl Checker<'_> {
         let mut traits: Vec<&str> =
             assumed.chain(self.declared.world.impls.iter().map(|block| &*block.of)).collect();
         traits.dedup();
-        // Where the type's own function was passed over for a standard one, so is its trait.
+        // If the type's own method was skipped in favour of a standard one, skip its trait too.
         let is_passed_over =
             self.declared.world.method(ty, name).is_some_and(|own| matches!(own.code, Code::Own(_)));
         for of in traits.into_iter().filter(|of| !is_passed_over && applies(of)) {
