@@ -1,4 +1,5 @@
-//! A text notation for space-time diagrams: a dozen lines for a slide or an exercise.
+//! A text notation for space-time diagrams, in which a dozen lines describe a figure for a slide or an
+//! exercise.
 //!
 //! ```text
 //! title Crossed letters
@@ -11,10 +12,11 @@
 //! carol -x bob by storm: never seen
 //! ```
 //!
-//! A line is an instant, and time goes down the file. A message arrives before the next line unless it says that it
-//! takes longer, so that it slants; what stands on one line happens at once, so that messages cross; `+3` is late and
-//! overtaken, `-x` is lost. The whole is told on the page `notation.md`. What comes out is a trace like that of a run. Must
-//! not know how it is drawn.
+//! Each line is one *instant*, and time runs down the file. By default, a message arrives just before the
+//! next line. Statements on the same line happen simultaneously, so messages can cross. `+3` delays a message
+//! so that others can overtake it, and `-x` loses it. The page `notation.md` has the full syntax.
+//!
+//! The result is a trace like that of a simulated run. Must not depend on how it is drawn.
 
 mod foreign;
 mod lay;
@@ -40,38 +42,38 @@ use line::{Line, Verb};
 pub use outline::{Part, outline};
 use serde::{Deserialize, Serialize};
 
-/// How many lanes a figure may have.
+/// The maximum number of lanes in a figure.
 #[doc(hidden)]
 pub const MAX_LANES: usize = 64;
 
-/// How many lines a text may have.
+/// The maximum number of lines in a figure's source.
 #[doc(hidden)]
 pub const MAX_LINES: usize = 5_000;
 
-/// How many events a figure may have.
+/// The maximum number of events in a figure.
 #[doc(hidden)]
 pub const MAX_EVENTS: usize = 20_000;
 
-/// How many mistakes are told.
+/// The maximum number of errors that are reported for one source.
 const MAX_MISTAKES: usize = 20;
 
-/// A figure that was described.
+/// A figure parsed from the text notation.
 #[derive(Clone, Debug)]
 pub struct Figure {
-    /// What it is called; empty if it has no title.
+    /// The figure's title, or an empty string if it has none.
     pub title: String,
-    /// What happens in it.
+    /// The figure's events and messages.
     pub trace: Trace,
 }
 
-/// Something in a text that is not understood.
+/// An error in a figure's source.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mistake {
-    /// The line, counted from 1.
+    /// The line number of the error, starting at 1.
     pub line: u32,
-    /// The letter on that line, counted from 1.
+    /// The column of the error in characters, starting at 1.
     pub column: u32,
-    /// What is wrong and what to write instead.
+    /// The error message, with advice on what to write instead.
     pub says: String,
 }
 
@@ -81,10 +83,10 @@ impl fmt::Display for Mistake {
     }
 }
 
-/// Reads a text.
+/// Parses a figure from its source.
 ///
 /// # Errors
-/// Its mistakes in order, at most the first twenty.
+/// Returns the errors in source order, up to the first twenty.
 ///
 /// # Example
 /// ```
@@ -119,7 +121,7 @@ fn parse(text: &str) -> Result<Script, Vec<Mistake>> {
             break;
         }
     }
-    // Lanes on which nothing happens are a figure: one to draw on.
+    // Lanes without events are a valid figure, which can serve as a blank to draw on.
     if mistakes.is_empty() && script.deeds.is_empty() && script.lanes.is_empty() {
         let says = "nothing happens; write a line such as `alice -> bob: hello`".to_owned();
         mistakes.push(Mistake { line: 1, column: 1, says });
@@ -134,12 +136,13 @@ fn parse(text: &str) -> Result<Script, Vec<Mistake>> {
     Ok(script)
 }
 
-/// The refusal of a sequence diagram of Mermaid, where only a figure's source is read.
+/// The error message for a Mermaid sequence diagram that is given where only the figure notation is accepted.
 #[doc(hidden)]
 pub const MERMAID: &str =
     "this is a diagram of Mermaid; paste it into Draw, which rewrites it as a figure's source, and use that";
 
-/// The line on which a sequence diagram of Mermaid begins. Comments and front matter may stand above it.
+/// Returns the line number at which a Mermaid sequence diagram begins, if `text` has one near its start.
+/// Comments and front matter may precede it.
 #[doc(hidden)]
 pub fn mermaid_line(text: &str) -> Option<u32> {
     const MAX_ABOVE: u32 = 50;
@@ -149,8 +152,8 @@ pub fn mermaid_line(text: &str) -> Option<u32> {
         .map(|(at, _)| at)
 }
 
-/// Whether a text can be nothing but a figure, so that its mistakes are to be told: it has a title, names its lanes, or sends what
-/// a later line receives.
+/// Returns whether `text` is clearly intended as a figure, so that its errors should be reported. That is the
+/// case if it has a title, lists its lanes, or names a message with `as`.
 pub fn is_meant(text: &str) -> bool {
     let heads = ["title", "lanes"];
     let is_head = |line: &str| {
@@ -166,35 +169,36 @@ pub fn is_meant(text: &str) -> bool {
         || lines.any(|line| is_named(line) || is_head(line) && line.starts_with("lanes"))
 }
 
-/// What a text says, line by line.
+/// A figure's parsed source, before its events are scheduled.
 #[derive(Clone, Debug, Default)]
 struct Script {
     title: String,
     lanes: Vec<String>,
-    /// Whether the lanes were listed, so that no others may come.
+    /// Whether the source has a `lanes` line, in which case no other lanes are allowed.
     is_closed: bool,
-    /// Whether events stay on their lines even where a message passes through them.
+    /// Whether events keep their exact times even if a message's arrow passes through them.
     is_pinned: bool,
     deeds: Vec<Deed>,
-    /// The instant of the next line.
+    /// The instant (time step) at which the next source line happens.
     now: u32,
     events: usize,
     names: names::Names,
     cuts: Vec<Cut>,
-    /// Each line without its statements, its instant, and the letter at which its comment begins.
+    /// For each source line: its parsed form without its statements, its instant, and the character offset at
+    /// which its comment begins.
     lines: Vec<(Line, u32, usize)>,
 }
 
-/// Something that is done at an instant, and where it is written.
+/// An action of one lane at one instant, with its source location.
 #[derive(Clone, Debug)]
 struct Deed {
     instant: u32,
     lane: usize,
-    /// What the lane's clock shows, as it is written.
+    /// The lane's clock reading, as written in the source.
     reading: String,
     what: What,
     text: String,
-    /// The name of its event; may be empty.
+    /// The name of the action's event, or an empty string.
     name: String,
     line: u32,
     column: u32,
@@ -202,52 +206,54 @@ struct Deed {
     spelling: line::Spelling,
 }
 
-/// What is done.
+/// The kind of an action on a lane.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum What {
-    /// An event that only its lane sees.
+    /// An event that involves no other lane.
     Event(EventKind),
-    /// A message.
+    /// Sending a message.
     Message(Message),
-    /// A message that comes from somewhere without a lane, or goes there.
+    /// Receiving a message from outside the figure. `ToOutside` sends one there.
     FromOutside,
     ToOutside,
-    /// About a message or a stretch of time that has a name.
+    /// An action on a named message or a named time interval.
     Named(Verb, String),
 }
 
-/// A message to some lanes. Each copy arrives so many instants later. To a lane without copies it is lost, by what is
-/// named, or a later line says when it arrives.
+/// A message to one or more lanes.
+///
+/// `to` holds each receiver's lane and the delay of each copy, in instants. If a receiver has no copies, the
+/// message is either lost, with `by` as the cause, or received on a later line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Message {
     to: Vec<(usize, Vec<u32>)>,
     name: Option<String>,
-    /// What the clock of each receiver shows then, if it is said.
+    /// Each receiver's clock reading on arrival, or an empty string if none is given.
     readings: Vec<String>,
-    /// For each receiver, the names of its receives.
+    /// For each receiver, the names of its receive events.
     receives: Vec<Vec<String>>,
-    /// How many of the first receivers it reaches.
+    /// The number of leading entries of `to` that the message reaches. It is lost on the way to the others.
     reached: usize,
-    /// Whether `name` is that of the send, and was not given by `as`.
+    /// Whether `name` was taken from the send event rather than given with `as`.
     is_named_by_send: bool,
     by: String,
-    /// After how many instants it is lost, if that is said.
+    /// The number of instants after which the message is lost, if the source specifies it.
     after: Option<u32>,
 }
 
 impl Message {
-    /// The name of the event at which a copy arrives.
+    /// Returns the name of the event at which `lane` receives the given copy.
     fn receive(&self, lane: usize, copy: u16) -> Option<&String> {
         self.receives.get(self.to.iter().position(|(to, _)| *to == lane)?)?.get(usize::from(copy))
     }
 
-    /// What the clock of a receiver shows.
+    /// Returns the clock reading of the receiver `lane`.
     fn reading(&self, lane: usize) -> Option<&String> {
         self.readings.get(self.to.iter().position(|(to, _)| *to == lane)?)
     }
 }
 
-/// Where on a line something is wrong, counted from 1, and what.
+/// An error within one line: its column, starting at 1, and its message.
 type Wrong = (usize, String);
 
 impl Script {

@@ -1,8 +1,9 @@
-//! Advice for PlantUML and Mermaid in a figure's source. Whole diagrams are translated by [`super::sequence`].
+//! Error advice for PlantUML and Mermaid syntax in a figure's source. Whole diagrams are translated by
+//! [`super::sequence`].
 
 use super::{MERMAID, Mistake, Wrong, mermaid_line};
 
-/// Their keywords, and what to write instead.
+/// Groups of PlantUML and Mermaid keywords, each with advice on what to write instead.
 const KEYWORDS: [(&str, &str); 5] = [
     (
         "participant actor boundary control entity database collections queue",
@@ -14,12 +15,12 @@ const KEYWORDS: [(&str, &str); 5] = [
     ("autonumber skinparam hide box newpage", "leave the line out"),
 ];
 
-/// A mistake of this line, with better advice if the line is of another notation.
+/// Replaces an error's message with more specific advice if `line` looks like PlantUML or Mermaid.
 pub(super) fn advise(line: &str, (column, says): Wrong) -> Wrong {
     let statement = line.split(':').next().unwrap_or_default();
     let mut words = statement.split_whitespace();
     let first = words.next().unwrap_or_default().to_lowercase();
-    // A lane may be named like a keyword.
+    // A lane may have the same name as a keyword.
     let is_lane = statement.contains(['>', '→', '[', '@', '<'])
         || statement.contains(" -x")
         || words.next().map_or(statement.len() < line.len(), super::line::is_verb);
@@ -39,7 +40,8 @@ pub(super) fn advise(line: &str, (column, says): Wrong) -> Wrong {
     (column, says)
 }
 
-/// The one mistake that is told of a source with mistakes, if it is a whole diagram.
+/// Returns a single error to report instead of all the others, if `text` is a whole Mermaid or PlantUML
+/// diagram.
 pub(super) fn whole_diagram(text: &str) -> Option<Mistake> {
     let plantuml = || (1..).zip(text.lines()).find(|(_, line)| line.trim_start().starts_with("@startuml"));
     let (line, says) = match mermaid_line(text) {

@@ -1,8 +1,9 @@
-//! From lines to events: when each happens, in what order, and which message each receives.
+//! Schedules a parsed figure: assigns each event its time and order, and matches receives with messages.
 //!
-//! An instant is twelve milliseconds. A message that arrives before the next line takes two thirds of one, so that an answer
-//! on that line comes after it. Of two messages that arrive before the same line, the one that took less time comes first.
-//! What would fall on one spot of a lane is moved apart, and so is what a message would run through that passes by. Must not know the text.
+//! An instant (one source line) lasts 12 ms. A message that arrives before the next line takes two thirds of
+//! an instant, so that a reply on that line follows it. If two messages arrive before the same line, the
+//! faster one comes first. Events that would coincide on a lane are moved apart, and events are moved off the
+//! arrows that cross their lane. Must not depend on the source syntax.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,53 +17,56 @@ use lightcone_engine::sim::{
 use super::line::{Verb, spelt};
 use super::{Deed, Figure, Message, Mistake, Script, What};
 
-/// From a line to the next, in nanoseconds: 12 ms, which has a third and a twelfth.
+/// The time from one source line to the next, in nanoseconds. 12 ms divides evenly into thirds and twelfths.
 pub const INSTANT: u64 = lettered::COLUMN;
 
-/// How much sooner than a line a message arrives that takes that long.
+/// How long before a line's instant a message that is due at that line arrives, in nanoseconds.
 const BEFORE: u64 = INSTANT / 3;
 
-/// How far apart two events of a lane are at least.
+/// The minimum time between two events on the same lane, in nanoseconds.
 const APART: u64 = INSTANT / 12;
 
-/// Of several that arrive before one line, how soon after the line above the first comes at the earliest, how much sooner than
-/// the line the last one, and how far apart they are at most: so far that each head of an arrow stands alone.
+/// The spacing of several messages that arrive before the same line, chosen so that their arrowheads do not
+/// overlap. The members are the minimum gap after the previous line, the gap before this line, and the
+/// maximum gap between arrivals.
 const CROWD: (u64, u64, u64) = (INSTANT / 3, INSTANT / 6, INSTANT / 4);
 
-/// The field of an event in which stands what its lane's clock shows.
+/// The name of the event field that holds the lane's clock reading.
 pub const READING: &str = "clock";
 
-/// When something happens, and in which order of what happens then.
+/// A key of the event queue: the time, and a tie-breaker among events at that time.
 type Turn = (u64, u64);
 
-/// A figure, and what each of its events comes from.
+/// A scheduled figure, and the origin of each of its events.
 pub(super) type Laid = (Figure, Vec<Next>);
 
-/// Something that is still to happen.
+/// A pending event in the scheduler's queue.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Next {
-    /// A deed by its place.
+    /// The action with this index in the script.
     Deed(usize),
-    /// A copy of a message arrives; which deed sent it.
+    /// The arrival of one copy of a message, with the index of the action that sent it.
     Arrival { message: MessageId, lane: usize, copy: u16, deed: usize },
 }
 
-/// How much later than its line something happens on which the way of a message would fall that passes its lane.
+/// The delay that moves an event off an arrow that crosses its lane, in nanoseconds.
 const ASIDE: u64 = INSTANT / 4;
 
-/// How near to the way of a message an event may be.
+/// The minimum time between an event and an arrow that crosses its lane, in nanoseconds.
 const NEAR: u64 = INSTANT / 8;
 
-/// How many pairs of a message and an event are looked at.
+/// The maximum number of message and event pairs that are checked for overlap. Larger figures skip the check.
 const MAX_PAIRS: usize = 1 << 22;
 
-/// Puts all in order. Unless the figure is pinned, nothing stands on the way of a message that passes by.
+/// Schedules all events of `script`. Unless the figure is pinned, events are moved off the arrows that cross
+/// their lane.
 pub(super) fn lay(script: &Script) -> Result<Laid, Mistake> {
     let (figure, aside) = play(script, &BTreeSet::new())?;
     if aside.is_empty() { Ok(figure) } else { Ok(play(script, &aside)?.0) }
 }
 
-/// Plays all; the deeds that stand `aside` are a little late. Gives those that should.
+/// Runs one scheduling pass, slightly delaying the actions whose lane and instant are in `aside`. Also
+/// returns the actions that overlap an arrow.
 fn play(script: &Script, aside: &BTreeSet<(usize, u32)>) -> Result<(Laid, BTreeSet<(usize, u32)>), Mistake> {
     let Script { title, lanes, deeds, .. } = script;
     let mut stage = Stage {
@@ -123,7 +127,8 @@ fn play(script: &Script, aside: &BTreeSet<(usize, u32)>) -> Result<(Laid, BTreeS
     Ok(((Figure { title: title.clone(), trace: stage.trace }, origins), aside))
 }
 
-/// Per lane and line, what arrives there before it, in order: how long each takes, and which deed sent it.
+/// The messages that arrive just before each (lane, instant), as sorted pairs of delay and index of the
+/// sending action.
 type Crowds = BTreeMap<(usize, u32), Vec<(u32, usize)>>;
 
 fn crowds(deeds: &[Deed]) -> Crowds {
@@ -141,33 +146,33 @@ fn crowds(deeds: &[Deed]) -> Crowds {
     crowds
 }
 
-/// When something happens, and on which lane.
+/// A position in the diagram: a time and a lane index.
 type Spot = (u64, usize);
 
 struct Stage {
     trace: Trace,
     crowds: Crowds,
-    /// Where messages were sent, and the ways of those that arrived.
+    /// The position at which each message was sent. `ways` holds the start and end of each completed arrow.
     sent: BTreeMap<MessageId, Spot>,
     ways: Vec<(Spot, Spot)>,
-    /// Where deeds happened.
+    /// The position and index of each action scheduled so far.
     deeds: Vec<(Spot, usize)>,
     to_come: BTreeMap<Turn, Next>,
     count: u64,
-    /// Per pair of lanes, how many messages there were.
+    /// The number of messages so far for each ordered pair of lanes.
     nth: Vec<u32>,
-    /// Per lane, since when it is down or paused, and by which deed.
+    /// For each lane that is down or paused, the start time and the kind of that span.
     down: Vec<Option<(TrueTime, SpanKind)>>,
-    /// Per lane, when its last event was.
+    /// The time of each lane's latest event.
     last: Vec<Option<u64>>,
-    /// The messages with names.
+    /// The named messages sent so far, which later lines receive.
     waiting: Vec<Waiting>,
     stretches: Vec<Stretch>,
-    /// The messages that are still to be lost: when, and by what.
+    /// The losses that have yet to be recorded, as a map from time and message to the cause.
     losses: BTreeMap<(u64, MessageId), String>,
 }
 
-/// A stretch of time on a lane.
+/// A named time interval on a lane.
 struct Stretch {
     lane: usize,
     name: String,
@@ -175,18 +180,18 @@ struct Stretch {
     to: Option<TrueTime>,
 }
 
-/// A message with a name, whose arrival has a line of its own.
+/// A named message, whose arrival is specified by a separate `receives` line.
 struct Waiting {
     name: String,
     lane: usize,
     message: MessageId,
-    /// The deed that sent it.
+    /// The index of the action that sent the message.
     deed: usize,
-    /// Whether it has arrived.
+    /// Whether the message has arrived.
     is_here: bool,
 }
 
-/// What an event is.
+/// The content of an event that is about to be added to the trace.
 struct Act {
     kind: EventKind,
     text: String,
@@ -205,7 +210,7 @@ impl Act {
 }
 
 impl Stage {
-    /// The lanes and instants of deeds on which the way of a message falls that passes by.
+    /// Returns the lane and instant of each action that overlaps an arrow crossing its lane.
     fn in_the_way(&self, deeds: &[Deed]) -> BTreeSet<(usize, u32)> {
         let is_passed = |(at, lane): Spot| {
             self.ways.iter().any(|&((sent, from), (received, to))| {
@@ -227,7 +232,8 @@ impl Stage {
         self.plan_behind(at, 0, next);
     }
 
-    /// Of what is due at one instant, that comes first which took less time; then what was written first.
+    /// Queues an event at time `at`. Ties are broken by the shorter delay `instants`, and then by insertion
+    /// order.
     fn plan_behind(&mut self, at: u64, instants: u32, next: Next) {
         self.to_come.insert((at, u64::from(instants) << 32 | self.count), next);
         self.count += 1;
@@ -303,7 +309,7 @@ impl Stage {
         Ok(())
     }
 
-    /// A message with a name arrives now.
+    /// Handles a `receives` statement by marking the named message as arrived.
     fn named(&mut self, deed: &Deed, lane: usize, name: &str, deeds: &[Deed]) -> Result<Act, String> {
         let own = self.trace.name(NodeId(lane as u16));
         let is_it = |it: &&mut Waiting| it.lane == lane && it.name == name && !it.is_here;
@@ -319,7 +325,7 @@ impl Stage {
         Ok(Act::receive(waiting.message, 0, text))
     }
 
-    /// A message with a name that arrived before is handed on.
+    /// Handles a `delivers` statement, which passes on a named message that has already arrived.
     fn delivered(&mut self, deed: &Deed, lane: usize, name: &str, deeds: &[Deed]) -> Result<Act, String> {
         let is_it = |it: &&Waiting| it.lane == lane && it.name == name && it.is_here;
         let Some(waiting) = self.waiting.iter().find(is_it) else {
@@ -334,7 +340,7 @@ impl Stage {
         Ok(Act::of(format!("delivers {}", if text.is_empty() { name } else { text }).trim()))
     }
 
-    /// A stretch of time on a lane begins or ends. It is no event.
+    /// Begins or ends a named time interval on a lane. This creates no event.
     fn stretch(&mut self, lane: usize, at: TrueTime, verb: Verb, name: &str) -> Result<(), String> {
         let own = self.trace.name(NodeId(lane as u16));
         let is_it = |it: &&mut Stretch| it.lane == lane && it.name == name && it.to.is_none();
@@ -355,7 +361,7 @@ impl Stage {
         Ok(())
     }
 
-    /// A message that nobody here has sent.
+    /// Adds a message to lane `to` whose sender is outside the figure.
     fn message_from_outside(&mut self, to: usize) -> MessageId {
         let nth = &mut self.nth[to * self.trace.nodes() + to];
         *nth += 1;
@@ -380,7 +386,7 @@ impl Stage {
     ) {
         for (copy, instants) in (0..).zip(copies) {
             let next = line.saturating_add(*instants);
-            // Whoever sends many at once sends the last of them a little late.
+            // A lane that sends many messages at once sends the last ones late, so cap the arrival time.
             let latest = u64::from(next) * INSTANT - APART;
             let alone = (at + u64::from(*instants) * INSTANT - BEFORE).min(latest.max(at + APART));
             let in_crowd = self.in_crowd(lane, next, (*instants, deed));
@@ -392,7 +398,7 @@ impl Stage {
         }
     }
 
-    /// When a message arrives that is one of several before a line.
+    /// Returns the arrival time of a message if it is one of several that reach `lane` before the same line.
     fn in_crowd(&self, lane: usize, line: u32, message: (u32, usize)) -> Option<u64> {
         let crowd = self.crowds.get(&(lane, line))?;
         let behind = crowd.len().checked_sub(1 + crowd.iter().position(|it| *it == message)?)? as u64;
@@ -405,7 +411,7 @@ impl Stage {
     fn plan_loss(&mut self, at: u64, id: MessageId, message: &Message) {
         let takes = message.after.map_or(BEFORE, |instants| u64::from(instants) * INSTANT);
         self.losses.insert((at + takes, id), message.by.clone());
-        // Nothing that is sent later is lost sooner than this.
+        // No message that is sent later can be lost before this time.
         self.lose_until(at + BEFORE);
     }
 
@@ -413,7 +419,8 @@ impl Stage {
         self.sign(at, message, 0, (by, "", Outcome::Lost));
     }
 
-    /// Notes the losses up to a time. They wait their turn, since a trace has its losses in the order of time.
+    /// Records the pending losses up to the time `until`. Losses are queued because a trace must have them in
+    /// time order.
     fn lose_until(&mut self, until: u64) {
         while let Some(next) = self.losses.first_entry().filter(|next| next.key().0 <= until) {
             let ((at, message), by) = next.remove_entry();
@@ -424,7 +431,7 @@ impl Stage {
     fn sign(&mut self, at: u64, message: MessageId, copy: u16, what: (&str, &str, Outcome)) {
         let (fault, effect, outcome) = what;
         let (unit, at) = (FateUnit::None, TrueTime(at));
-        // A link, so that what is lost is drawn to the middle of its way.
+        // Give the entry a link, so that a lost message is drawn halfway to its receiver.
         let link = Some(LinkId(0));
         self.trace.add_fate(FateEntry {
             message,
@@ -441,7 +448,8 @@ impl Stage {
         self.trace.advance(at);
     }
 
-    /// A lane that is down does nothing, and only one that is down can restart.
+    /// Updates whether `lane` is down or paused after an event of `kind`. Returns an error if the event is
+    /// impossible in the lane's state, such as a restart without a crash.
     fn change(&mut self, lane: usize, at: TrueTime, kind: EventKind) -> Result<(), String> {
         let name = format!("{:?}", self.trace.name(NodeId(lane as u16)));
         let until = |kind| match kind {

@@ -1,6 +1,6 @@
-//! One line of the notation, read from left to right.
+//! Parses one line of the figure notation, from left to right.
 //!
-//! Must not know which lanes there are, nor what stands on other lines.
+//! Must not depend on which lanes exist or on the other lines.
 
 mod arrows;
 mod label;
@@ -15,13 +15,13 @@ pub(super) use self::label::statements_in;
 pub(super) use self::syntax::{Deed, Line, Message, Spelling, Verb, What, Word};
 use super::Wrong;
 
-/// The longest that a message may take or that nothing happens, in instants.
+/// The maximum length of a message's delay or of a `wait`, in instants.
 pub(super) const MAX_INSTANTS: u32 = 1_000;
 
-/// The advice for what follows a text in quotes.
+/// The error advice for extra characters after a quoted label.
 const INSIDE_QUOTES: &str = "put all of the text between one pair of quotes";
 
-/// What a node may do beside sending, and the words for it.
+/// The keywords for a node's local events, each with its event kind.
 pub(super) const VERBS: [(&str, EventKind); 8] = [
     ("does", EventKind::Local),
     ("decides", EventKind::Decide),
@@ -33,7 +33,7 @@ pub(super) const VERBS: [(&str, EventKind); 8] = [
     ("resumes", EventKind::Resume),
 ];
 
-/// The words for what is done with something that has a name.
+/// The keywords that act on a named message or time interval.
 const NAMED: [(&str, Verb); 4] = [
     ("receives", Verb::Receives),
     ("delivers", Verb::Delivers),
@@ -41,40 +41,41 @@ const NAMED: [(&str, Verb); 4] = [
     ("ends", Verb::Ends),
 ];
 
-/// Whether a word may follow a lane.
+/// Returns whether `word` is a keyword that may follow a lane's name.
 pub(super) fn is_verb(word: &str) -> bool {
     let verbs = VERBS.iter().map(|(verb, _)| verb);
     verbs.chain(NAMED.iter().map(|(verb, _)| verb)).any(|verb| verb.eq_ignore_ascii_case(word))
 }
 
-/// Reads a line, and counts the letters before its comment. Before anything has happened, `lanes:` is no lane.
+/// Parses a line, and also returns the number of characters before its comment. `is_head` means that no
+/// statement has occurred yet, so `lanes:` and `title:` are headings rather than lanes.
 pub(super) fn read(text: &str, is_head: bool) -> Result<(Line, usize), Wrong> {
-    // Word processors and phones type quotes of their own.
+    // Word processors and phones insert typographic quotes.
     let letters = text.chars().map(|letter| match letter {
         '“' | '”' | '„' => '"',
         '\u{a0}' => ' ',
         letter => letter,
     });
     let mut reader = Reader::new(letters);
-    // PlantUML's frame, and comments as programs have them.
+    // Ignore PlantUML's start and end markers, and comments in the style of other languages.
     let is_left_out = ["@start", "@end", "//", "%"].iter().any(|sign| text.trim_start().starts_with(sign));
     reader.skip_bullet();
     let start = reader.at;
     let line = match is_left_out || reader.is_at_end() {
         true => Line::Nothing,
-        // A lane may be named `cut`, so its statements come first.
+        // A lane may be named `cut`, so try parsing a statement first.
         false => reader.line(is_head).or_else(|wrong| reader.cut(start).unwrap_or(Err(wrong)))?,
     };
     Ok((line, reader.at))
 }
 
-/// A name as a line has to spell it: in quotes, unless it is read whole without them.
+/// Formats `name` for use in a source line, with quotes unless it parses correctly without them.
 pub(super) fn spelt(name: &str) -> String {
     let mut reader = Reader::new(name.chars());
     if reader.name().is_ok_and(|word| word.text == name) { name.to_owned() } else { format!("\"{name}\"") }
 }
 
-/// The statement with which a text begins, if any.
+/// Parses the statement at the start of `text`, if there is one.
 pub(super) fn statement(text: &str) -> Option<Deed> {
     Reader::new(text.chars()).deed().ok()
 }
@@ -82,9 +83,9 @@ pub(super) fn statement(text: &str) -> Option<Deed> {
 struct Reader {
     letters: Vec<char>,
     at: usize,
-    /// Whether the last deed had a colon.
+    /// Whether the last parsed statement had a colon.
     has_text: bool,
-    /// The column of its label, if that has no quotes.
+    /// The column of the last statement's label, if that label is unquoted.
     label: Option<usize>,
 }
 
@@ -112,7 +113,7 @@ impl Reader {
                 deeds.push(self.deed()?);
             }
             let advice = match deeds.last() {
-                // Only a text in quotes ends before its line does.
+                // Only a quoted label can end before its line does.
                 Some(_) if self.has_text => INSIDE_QUOTES,
                 Some(Deed { what: What::Named(Verb::Begins | Verb::Ends, _), .. }) => {
                     "put a name of several words in quotes, as in `a begins \"hard work\"`"
@@ -162,7 +163,7 @@ impl Reader {
         } else {
             self.verb()?
         };
-        // A message with a name and no words is called by it.
+        // A named message without a label uses its name as the label.
         let label = match &what {
             What::Message(Message { name: Some(name), .. }) => name.text.clone(),
             _ => String::new(),

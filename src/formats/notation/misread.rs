@@ -1,7 +1,7 @@
-//! Finds lines that follow the grammar but mean something else: a heading that would become a lane, or a second statement that
-//! would become part of a label.
+//! Detects lines that are grammatical but were meant differently: a heading that would become a lane, or a
+//! second statement that would become part of a label.
 //!
-//! The author can overrule each finding: by listing the lane in `lanes`, or by quoting the label.
+//! The author can override each finding by listing the lane in `lanes` or by quoting the label.
 
 mod style;
 
@@ -16,11 +16,11 @@ const LIST: &str = "write each message on a line of its own, from lane to lane, 
                     `P [a] -> Q [b]`";
 const REMARK: &str = "put `title` or `#` before a remark";
 
-/// The words with which a remark on a figure or an exercise begins.
+/// Words that typically introduce a note about a figure or an exercise, rather than name a lane.
 const REMARKS: &str = "note notes comment caption legend figure exercise key answer answers solution question hint problem example \
                        remark description scenario assume assumption assumptions given initially stamps timestamps vectors todo";
 
-/// The first such line.
+/// Returns an error for the first line that parses but was probably meant differently.
 pub(super) fn first(script: &Script) -> Option<Mistake> {
     let lanes = Lanes::of(script);
     script.deeds.iter().find_map(|deed| {
@@ -35,18 +35,21 @@ pub(super) fn first(script: &Script) -> Option<Mistake> {
     })
 }
 
-/// How a figure uses its lanes.
+/// A summary of how a figure uses its lanes, for detecting unintended ones.
 struct Lanes<'s> {
     names: &'s [String],
-    /// Whether they are listed, so that no other name is a lane.
+    /// Whether the source has a `lanes` line, so that no other name can be a lane.
     is_closed: bool,
-    /// For each lane, the number of its statements if all are a word, a colon and a label, and nothing is sent to it.
+    /// For each lane, its number of statements if they all have the form `word: label` and it receives no
+    /// messages. Otherwise `None`.
     bare: Vec<Option<usize>>,
-    /// The words that may be such a lane's events, on one line or one a line; each with the first lane that has it.
+    /// Words in the labels of `bare` lanes that may be event names, listed on one line or one per line. Each
+    /// maps to the first lane that lists it.
     listed: BTreeMap<&'s str, usize>,
-    /// For each lane, an earlier one whose name differs only by a slip.
+    /// For each lane, the index of an earlier lane whose name differs only in case or by a trailing full
+    /// stop.
     alike: Vec<Option<usize>>,
-    /// The names in brackets.
+    /// The event names that are given in brackets.
     events: BTreeSet<&'s str>,
 }
 
@@ -59,20 +62,21 @@ fn receivers(deed: &Deed) -> impl Iterator<Item = usize> {
     to.iter().map(|(lane, _)| *lane)
 }
 
-/// The sender and the first receiver, if a statement is a message.
+/// Returns the sender and the first receiver, if `statement` is a message.
 fn ends(statement: &line::Deed) -> Option<[&str; 2]> {
     let line::What::Message(message) = &statement.what else { return None };
     Some([statement.lane.text.as_str(), message.to.first()?.0.text.as_str()])
 }
 
-/// Whether the colon behind a name is that of a time, as in `10:05 a -> b`.
+/// Returns whether the colon after `name` is really part of a time, as in `10:05 a -> b`.
 fn is_timed_message(name: &str, label: &str) -> bool {
     let is_time = |text: &str| text.chars().all(|it| it.is_ascii_digit() || ":.".contains(it));
     let rest = label.split_once(' ').filter(|(minutes, _)| is_time(name) && is_time(minutes));
     rest.and_then(|(_, rest)| line::statement(rest)).is_some_and(|it| ends(&it).is_some())
 }
 
-/// A name without a final full stop, and without case unless it is as short as `p` beside `P`.
+/// Normalises a lane name for comparison by removing trailing full stops and lowercasing it. Very short names
+/// keep their case, so `p` and `P` stay distinct.
 fn plain(name: &str) -> String {
     let name = name.trim_end_matches('.');
     if name.chars().count() > 2 { name.to_lowercase() } else { name.to_owned() }
@@ -108,12 +112,13 @@ impl<'s> Lanes<'s> {
         self.names.iter().any(|lane| lane == name)
     }
 
-    /// The two lanes that list these names as their events.
+    /// Returns the lanes that list `from` and `to` as their events, if those are two different lanes.
     fn listing(&self, [from, to]: [&str; 2]) -> Option<[usize; 2]> {
         Some([*self.listed.get(from)?, *self.listed.get(to)?]).filter(|[one, other]| one != other)
     }
 
-    /// Whether a label is like `P 2, Q 1`, and leaves its own lane out.
+    /// Returns whether `label` looks like a cut's counts, as in `P 2, Q 1`, without mentioning the lane
+    /// `own`.
     fn is_counts(&self, own: &str, label: &str) -> bool {
         let is_count = |part: &str| {
             let pair = part.trim().split_once(' ');
@@ -122,7 +127,7 @@ impl<'s> Lanes<'s> {
         label.contains(',') && label.split(',').all(is_count)
     }
 
-    /// Whether a label is like `a 1, b 2`: nothing but names of events and numbers.
+    /// Returns whether `label` consists only of event names and numbers, as in `a 1, b 2`.
     fn is_about_events(&self, label: &str) -> bool {
         let is_event = |word: &str| self.events.contains(word);
         words(label).next().is_some_and(is_event)
@@ -130,7 +135,8 @@ impl<'s> Lanes<'s> {
             && words(label).all(|word| is_event(word) || word.parse::<u32>().is_ok())
     }
 
-    /// Whether a name is a word with a capital, and the lanes in use are spelt otherwise: `P` and `Q`, or `alice` and `bob`.
+    /// Returns whether `name` is a capitalised word while the lanes in use have another style, such as `P`
+    /// and `Q` or `alice` and `bob`.
     fn stands_out(&self, name: &str) -> bool {
         let styles = self.names.iter().map(|name| Style::of(name)).zip(&self.bare);
         let mut in_use = styles.filter(|(style, bare)| style.is_symbol() || **bare != Some(1));
@@ -140,7 +146,7 @@ impl<'s> Lanes<'s> {
             && in_use.all(|(style, _)| style.is_symbol() || style == Style::Lower)
     }
 
-    /// A lane of this statement that is none, and the advice.
+    /// Returns a lane in this statement that was probably not meant as one, with advice for the author.
     fn stray(&self, deed: &Deed) -> Option<(usize, String)> {
         let name = self.names[deed.lane].as_str();
         let alike = |lane: usize| Some((lane, format!("spell it {}", spelt(&self.names[self.alike[lane]?]))));
@@ -157,7 +163,7 @@ impl<'s> Lanes<'s> {
         own.or_else(|| std::iter::once(deed.lane).chain(receivers(deed)).find_map(alike))
     }
 
-    /// The advice for a statement whose lane is a keyword or a heading.
+    /// Returns advice if the statement's lane name is really a keyword or a heading.
     fn heading(&self, deed: &Deed) -> Option<&'static str> {
         let count = self.bare[deed.lane].filter(|_| self.names.len() > 1)?;
         let (name, text) = (self.names[deed.lane].to_lowercase(), deed.text.as_str());
@@ -194,9 +200,10 @@ impl<'s> Lanes<'s> {
         })
     }
 
-    /// Whether a label goes on with an event of a lane, or of a name that is spelt like one, after so many letters.
+    /// Returns whether `second`, found `before` characters into the label of `first`, is probably an event of
+    /// a lane or of a name in the style of a lane.
     fn is_second_event(&self, first: &Deed, before: usize, sign: char, second: &line::Deed) -> bool {
-        // The labels `P: up; Q: down`, `votes; Q: 1` and `x=1; y := 2` are states.
+        // Labels such as `P: up; Q: down`, `votes; Q: 1` and `x=1; y := 2` describe state.
         let is_state = first.text.chars().take(before).any(|it| it == ':')
             || second.text.starts_with(char::is_numeric) && !first.text.starts_with(char::is_numeric)
             || second.text.starts_with('=');

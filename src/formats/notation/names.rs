@@ -9,23 +9,23 @@ use super::lay::Next;
 use super::line::{self, Line, Verb, Word};
 use super::{Mistake, READING, Script, What, Wrong};
 
-/// How many cuts a figure may have.
+/// The maximum number of cuts in a figure.
 const MAX_CUTS: usize = 26;
 
-/// The fields of a figure's events.
+/// The names of the custom fields that a figure's events can have in the trace.
 const FIELDS: [&str; 4] = [READING, lettered::NAME, lettered::INSIDE_CUT, lettered::EMPTY_CUT];
 
-/// The names so far.
+/// The event and message names defined so far.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Names {
-    /// Those of events, with the index of their statement.
+    /// Each event name, with the index of the statement that defines it.
     events: BTreeMap<String, usize>,
-    /// Those that `as` gave to messages.
+    /// The message names defined with `as`.
     messages: BTreeSet<String>,
 }
 
 impl Script {
-    /// Takes in the names of the next statement, which is on this lane.
+    /// Validates and records the names in the next statement, which is on `lane`.
     pub(super) fn note_names(&mut self, lane: usize, statement: &line::Deed) -> Result<(), Wrong> {
         let mut names = Vec::from_iter(&statement.name);
         match &statement.what {
@@ -57,7 +57,8 @@ impl Script {
         Ok(())
     }
 
-    /// If `receives` names a send, its message to this lane arrives there, and not before the next line.
+    /// Handles a `receives` that names a send event. That event's message to `lane` then arrives at the
+    /// `receives`, instead of at its default time.
     fn refer(&mut self, lane: usize, send: &Word) -> Option<()> {
         let index =
             *self.names.events.get(&send.text).filter(|_| !self.names.messages.contains(&send.text))?;
@@ -73,7 +74,7 @@ impl Script {
         })
     }
 
-    /// Checks the cuts against the lanes, once all lines are read.
+    /// Validates the cuts against the lanes, after all lines have been parsed.
     pub(super) fn resolve_cuts(&mut self) -> Result<(), Mistake> {
         for (line, (read, ..)) in (1..).zip(&self.lines) {
             let Line::Cut(name, listed) = read else { continue };
@@ -117,13 +118,14 @@ impl Script {
         events.sum()
     }
 
-    /// The names of the trace's fields. A figure without names and cuts has the reading alone.
+    /// Returns the names of the trace's custom fields. A figure without event names or cuts has only the
+    /// clock reading.
     pub(super) fn fields(&self) -> Vec<String> {
         let count = if self.names.events.is_empty() && self.cuts.is_empty() { 1 } else { FIELDS.len() };
         FIELDS[..count].iter().map(|&field| field.to_owned()).collect()
     }
 
-    /// The clock reading and the name of an event.
+    /// Returns the clock reading and the name of the event that `origin` produces.
     pub(super) fn reading_and_name(&self, origin: Next) -> [&str; 2] {
         match origin {
             Next::Deed(index) => [&self.deeds[index].reading, &self.deeds[index].name],

@@ -1,25 +1,27 @@
-//! Which lines of a text take time, for editors that insert something at an instant.
+//! Reports how much time each line of a figure's source takes, for editors that insert a statement at a given
+//! instant.
 
 use super::line::{self, Line};
 
-/// A line of a figure's text.
+/// A summary of one line of a figure's source.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Part<'a> {
-    /// The line up to its comment.
+    /// The text of the line before its comment.
     pub words: &'a str,
-    /// The rest, with the blanks before it.
+    /// The line's comment, including the whitespace before it.
     pub comment: &'a str,
-    /// How many instants the line takes.
+    /// The number of instants (time steps) that the line takes.
     pub instants: u32,
-    /// Whether something happens on it.
+    /// Whether the line contains statements.
     pub has_deeds: bool,
-    /// Whether it lists the lanes.
+    /// Whether this is the `lanes` line.
     pub is_lanes: bool,
-    /// Whether it is the line `pinned`.
+    /// Whether this is the `pinned` line.
     pub is_pinned: bool,
 }
 
-/// The lines of a text. One that is not understood counts as an instant at which something happens.
+/// Summarises each line of a figure's source. A line that does not parse counts as one instant with
+/// statements.
 pub fn outline(text: &str) -> Vec<Part<'_>> {
     let mut parts: Vec<Part<'_>> = Vec::new();
     let mut is_head = true;

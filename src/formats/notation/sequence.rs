@@ -1,13 +1,13 @@
-//! Translates sequence diagrams of Mermaid and PlantUML into the figure notation.
+//! Translates Mermaid and PlantUML sequence diagrams into the figure notation.
 //!
-//! | module | job |
+//! | Module | Purpose |
 //! |---|---|
-//! | `find` | where a text has diagrams |
-//! | `mermaid`, `plantuml` | from lines to statements |
-//! | `label` | text without markup |
-//! | `run` | from statements to one run, its source, and remarks on what it omits |
+//! | `find` | locates the diagrams in a text |
+//! | `mermaid`, `plantuml` | parse lines into statements |
+//! | `label` | strips markup from labels |
+//! | `run` | turns statements into the source of one run, with notes on what it omits |
 //!
-//! [`super::read`] does not call this module, so that a page loads it only with Draw.
+//! [`super::read`] does not call this module, so the page loads it only with Draw.
 
 mod find;
 mod label;
@@ -19,13 +19,13 @@ use self::find::{Found, Lines};
 use super::source::Document;
 use super::{Figure, MAX_LINES, MAX_MISTAKES, Mistake, lay};
 
-/// Diagrams are looked for in this many bytes at the start of a text.
+/// The number of bytes at the start of a text that are searched for diagrams.
 pub const MAX_BYTES: usize = 1 << 20;
 
-/// A text without a head is a diagram only if a line begins with one of these.
+/// Keywords that, at the start of a line, suggest a sequence diagram in a text that has no diagram header.
 const KEYWORDS: &str = "participant actor database note activate autonumber skinparam loop alt opt par";
 
-/// The language of a diagram.
+/// The language in which a sequence diagram is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Language {
     /// Mermaid.
@@ -35,7 +35,7 @@ pub enum Language {
 }
 
 impl Language {
-    /// Its name.
+    /// Returns the language's display name.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Mermaid => "Mermaid",
@@ -44,34 +44,35 @@ impl Language {
     }
 }
 
-/// A diagram of a text.
+/// A sequence diagram that was found in a text, with its translation into the figure notation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Diagram {
-    /// Its language.
+    /// The language in which the diagram is written.
     pub language: Language,
-    /// The line on which it begins.
+    /// The number of the line on which the diagram begins.
     pub line: u32,
-    /// Its title, or else the heading above it; may be empty.
+    /// The diagram's title, or else the heading above it. May be empty.
     pub name: String,
-    /// Sentences on what is left out, and on how the rest is read.
+    /// Notes for the user on what the translation omits and how it interprets the rest.
     pub remarks: Vec<String>,
-    /// The lines of the figure's source, each with the line of the text that it comes from.
+    /// The lines of the translated source, each with its line number in the original text, or the translation
+    /// errors.
     source: Result<Vec<(u32, String)>, Vec<Mistake>>,
 }
 
 impl Diagram {
-    /// The figure's source, to be edited.
+    /// Returns the translated figure as an editable document.
     ///
     /// # Errors
-    /// The mistakes, by the lines of the text.
+    /// Returns the errors, with line numbers that refer to the original text.
     pub fn document(&self) -> Result<Document, Vec<Mistake>> {
         self.read_with(Document::read)
     }
 
-    /// The figure, whose events have the lines of the text.
+    /// Returns the translated figure. Its events carry the line numbers of the original text.
     ///
     /// # Errors
-    /// The same mistakes.
+    /// Returns the errors, with line numbers that refer to the original text.
     pub fn figure(&self) -> Result<Figure, Vec<Mistake>> {
         let mut script = self.read_with(super::parse)?;
         script.deeds.iter_mut().for_each(|deed| deed.line = self.line_in_text(deed.line));
@@ -85,7 +86,7 @@ impl Diagram {
         read(&source).map_err(|mistakes| mistakes.into_iter().map(placed).collect())
     }
 
-    /// The line of the text from which a line of the figure's source comes.
+    /// Maps a line number of the translated source to the corresponding line of the original text.
     pub fn line_in_text(&self, line: u32) -> u32 {
         let lines = self.source.as_deref().unwrap_or_default();
         lines.get((line as usize).wrapping_sub(1)).map_or(self.line, |(line, _)| *line)
@@ -97,35 +98,36 @@ impl Diagram {
     }
 }
 
-/// What a line says in either language. Participants are given by their ids.
+/// A statement of a Mermaid or PlantUML diagram. Participants are identified by their ids.
 enum Statement {
     Title(String),
-    /// An id, the name that is shown if it is another, and the place among the lanes.
+    /// A participant's id, its display name if that differs, and its sort order among the lanes.
     Participant(String, Option<String>, i32),
     Arrow(Arrow),
     Note(Vec<String>, String),
-    /// The first line of a block.
+    /// The opening line of a block, such as `alt` or `loop`.
     Open(Block, String),
-    /// The first line of its next branch.
+    /// The line that starts the current block's next branch, such as `else`.
     Branch(String),
     End,
-    /// Something that a figure does not show, in the plural.
+    /// A feature that figures cannot show, with its name for the note on omissions.
     LeftOut(&'static str),
 }
 
-/// A message. One from outside has no sender, and one that leaves no receiver.
+/// A message in a sequence diagram. It has no sender if it comes from outside, and no receiver if it leaves
+/// the diagram.
 #[derive(Clone, Default)]
 struct Arrow {
     from: Option<String>,
     to: Vec<String>,
     label: String,
     is_lost: bool,
-    /// Whether it is at the height of the statement before it.
+    /// Whether the message is simultaneous with the previous statement.
     is_parallel: bool,
 }
 
 impl Arrow {
-    /// The same between the same ends, the other way.
+    /// Returns this arrow with its sender and receiver swapped.
     fn reversed(&self) -> Self {
         Self { from: self.to.first().cloned(), to: Vec::from_iter(self.from.clone()), ..self.clone() }
     }
@@ -133,12 +135,12 @@ impl Arrow {
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Block {
-    /// `alt` and `opt`.
+    /// An `alt` or `opt` block.
     Choice,
     Loop,
     Parallel,
     Break,
-    /// A block that changes no order.
+    /// A block that does not affect the order of its messages.
     Frame,
 }
 
@@ -147,7 +149,7 @@ const LIFE: Statement = Statement::LeftOut("creation and destruction");
 const NUMBERS: Statement = Statement::LeftOut("numbering");
 const STYLE: Statement = Statement::LeftOut("styling");
 
-/// The statements of a diagram with their lines, and the lines that are none.
+/// A diagram's statements with their line numbers, and the errors for lines that did not parse.
 #[derive(Default)]
 struct Parsed {
     statements: Vec<(u32, Statement)>,
@@ -165,7 +167,8 @@ impl Parsed {
         }
     }
 
-    /// Takes the lines up to the one that closes what `line` opens, and returns those between.
+    /// Consumes lines up to the one that closes a multi-line construct, and returns the enclosed lines joined
+    /// by spaces. Records an error if it is never closed.
     fn enclosed<'t>(
         &mut self,
         (line, opening): (u32, &str),
@@ -192,36 +195,41 @@ fn unclosed(line: u32, opening: &str, closing: &str) -> Mistake {
     mistake(line, format!("{} is not closed; add `{closing}` below it", label::quoted(opening)))
 }
 
-/// Whether a word is one of a list with blanks between, in any case.
+/// Returns whether `word` is in the space-separated `list`, ignoring case.
 fn is_among(word: &str, list: &str) -> bool {
     list.split(' ').any(|it| it.eq_ignore_ascii_case(word))
 }
 
-/// Splits a line behind its first word.
+/// Splits `line` after its first word.
 fn first_word(line: &str) -> (&str, &str) {
     line.split_at(line.find(|it: char| !it.is_alphanumeric() && it != '_').unwrap_or(line.len()))
 }
 
-/// Whether a text has a diagram of any kind that begins with its head, such as `sequenceDiagram`. This needs none of the readers.
+/// Returns whether `text` contains a diagram of any kind with a header, such as `sequenceDiagram`. This uses
+/// neither language's parser.
 pub fn has_head(text: &str) -> bool {
     !find::all(text).is_empty()
 }
 
-/// The language of a text's first diagram, for the readers of logs. Mermaid's arrows alone are enough.
+/// Returns the language of the first diagram in `text`, for use by the log importers. Mermaid's arrows are
+/// recognised even without a header.
 pub fn language(text: &str) -> Option<Language> {
     let found = find::all(text).into_iter().next().or_else(|| headless(text, "->>"))?;
     Some(found.language)
 }
 
-/// The sequence diagrams of a text, which may be Markdown; none if it is a figure as it stands. If it has only other kinds of
-/// diagrams, the first is returned with its refusal.
+/// Finds and translates the sequence diagrams in `text`, which may be Markdown.
+///
+/// Returns nothing if `text` is already a valid figure. If it contains only other kinds of diagram, returns
+/// the first of them with an error.
 pub fn read(text: &str) -> Vec<Diagram> {
     let mut all = find::all(text);
     if all.is_empty() {
         all.extend(headless(text, " ++"));
     }
     let Some(first) = all.first() else { return Vec::new() };
-    // The notation skips `@startuml`, so such a text has a meaning already. Its `b--` would be a lane, though.
+    // The notation ignores `@startuml`, so the text may be a valid figure, unless PlantUML's `b--` has become
+    // a lane.
     let unfenced = Vec::from_iter(text.lines().map(|line| if line.starts_with("```") { "" } else { line }));
     let figure = super::read(&unfenced.join("\n"));
     if figure.is_ok_and(|figure| !figure.trace.names().iter().any(|name| name.ends_with("--"))) {
@@ -239,7 +247,8 @@ pub fn read(text: &str) -> Vec<Diagram> {
     if diagrams.is_empty() { Vec::from_iter(refusal) } else { diagrams }
 }
 
-/// The whole text as a diagram, if it has a keyword or `sign`, and every line is a statement of one language.
+/// Treats all of `text` as a diagram without a header, if it contains a keyword or `sign` and every line
+/// parses in one language.
 fn headless<'t>(text: &'t str, sign: &str) -> Option<Found<'t>> {
     let lines = find::lines(text).filter(|(_, line)| !line.starts_with(['#', '`']));
     let lines: Lines<'t> = lines.take(MAX_LINES + 1).collect();
@@ -266,7 +275,7 @@ fn parse(language: Language, lines: &[(u32, &str)]) -> Parsed {
     }
 }
 
-/// A sequence diagram, or the refusal of another kind.
+/// Translates a sequence diagram, or returns an error if `found` is another kind of diagram.
 fn translated(found: &Found<'_>) -> Result<Diagram, Mistake> {
     let language = found.language;
     let refusal = |(line, text): (u32, &str)| {

@@ -1,12 +1,12 @@
-//! Reads arrows, also as word processors and other notations write them.
+//! Parses arrows, including the variants that word processors and other notations produce.
 
 use super::Reader;
 
-/// The most signs of an arrow's shaft.
+/// The maximum number of characters in an arrow's shaft.
 const MAX_SHAFT: usize = 64;
 
 impl Reader {
-    /// How many of the letters from `from` on are among `signs`, up to `most`.
+    /// Counts the consecutive characters from index `from` that occur in `signs`, up to the given limit.
     fn run_of(&self, from: usize, signs: &str, most: usize) -> usize {
         self.letters.iter().skip(from).take(most).take_while(|it| signs.contains(**it)).count()
     }
@@ -22,7 +22,8 @@ impl Reader {
         head > 0
     }
 
-    /// Whether a dash ends a name, since an arrow may stand right behind one.
+    /// Returns whether an arrow starts at the cursor. This decides whether a dash ends a name, since an arrow
+    /// may follow it without a space.
     pub(super) fn is_at_arrow(&self) -> bool {
         let dashes = self.run_of(self.at, "-", MAX_SHAFT);
         // `node-x1` is one name.
@@ -36,7 +37,7 @@ impl Reader {
             )
     }
 
-    /// Skips the sign behind an arrow with which Mermaid begins or ends a bar: `a->>+b`, `b-->>-a`.
+    /// Skips Mermaid's activation marker after an arrow, as in `a->>+b` and `b-->>-a`.
     pub(super) fn skip_activation(&mut self) {
         let is_mermaid =
             self.letters[..self.at].ends_with(&['>', '>']) || self.letters.get(self.at) == Some(&'-');

@@ -1,12 +1,12 @@
-//! Reads labels and titles, and finds what looks like a statement inside a label.
+//! Parses labels and titles, and finds text inside a label that looks like a statement.
 
 use super::{Deed, INSIDE_QUOTES, Reader, What, Wrong};
 
-/// Behind how many signs of a label a statement is looked for, and behind how many blanks.
+/// The maximum number of separators, and of spaces, in a label after which a statement is looked for.
 const MAX_SIGNS: usize = 8;
 
-/// The statements that a label has behind `;`, `&`, `,` or `|`, and the labelled messages behind a blank. Each comes with that
-/// sign and the number of letters before it.
+/// Finds the statements in `label` that follow `;`, `&`, `,` or `|`, and the labelled messages that follow a
+/// space. Yields the separator's character offset, the separator and the statement.
 pub(in crate::notation) fn statements_in(label: &str) -> impl Iterator<Item = (usize, char, Deed)> {
     let find = |signs: &'static str| {
         label.char_indices().enumerate().filter(move |(_, (_, sign))| signs.contains(*sign)).take(MAX_SIGNS)
@@ -29,7 +29,7 @@ impl Reader {
         self.has_text.then(|| self.text()).transpose()
     }
 
-    /// What stands behind a colon, up to the next deed, a comment or the end.
+    /// Parses the label after a colon, up to the next statement, a comment or the end of the line.
     fn text(&mut self) -> Result<String, Wrong> {
         if self.peek() == Some('"') {
             return self.quoted();
@@ -37,7 +37,7 @@ impl Reader {
         let from = self.at;
         while let Some(&letter) = self.letters.get(self.at) {
             let is_blank = |it: Option<&char>| it.is_none_or(|it| it.is_whitespace());
-            // `#7` is a text, and `# so` a comment; so `AT&T`, and `a: x & b: y`.
+            // `#` and `&` end the label only between spaces, so `#7` and `AT&T` are ordinary text.
             let is_alone = is_blank(self.letters.get(self.at + 1)) && is_blank(self.letters.get(self.at - 1));
             if is_alone && matches!(letter, '&' | '#') {
                 break;
@@ -48,7 +48,7 @@ impl Reader {
         Ok(text.trim().to_owned())
     }
 
-    /// The rest of the line as a text; `&` is a letter there.
+    /// Parses the rest of the line as text, treating `&` as an ordinary character.
     pub(super) fn text_to_end(&mut self) -> Result<String, Wrong> {
         if self.peek() == Some('"') {
             let text = self.quoted()?;

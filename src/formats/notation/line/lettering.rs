@@ -1,9 +1,9 @@
-//! Reads the names of events, and cuts.
+//! Parses event names and `cut` lines.
 
 use super::{Line, Reader, Word, Wrong};
 
 impl Reader {
-    /// A name in brackets, if one follows. `[]` is no name.
+    /// Parses an optional event name in brackets. Empty brackets give `None`.
     pub(super) fn event_name(&mut self) -> Result<Option<Word>, Wrong> {
         if !self.take("[") || self.take("]") {
             return Ok(None);
@@ -17,7 +17,7 @@ impl Reader {
         }
     }
 
-    /// The names behind a receiver, one for each copy.
+    /// Parses the bracketed event names after a receiver, one for each copy of the message.
     pub(super) fn event_names(&mut self) -> Result<Vec<Option<Word>>, Wrong> {
         let mut names = Vec::new();
         while self.peek() == Some('[') {
@@ -26,7 +26,7 @@ impl Reader {
         Ok(names)
     }
 
-    /// Reads the line again from `start`, if it begins with the word `cut`.
+    /// Reparses the line from `start` as a cut. Returns `None` if it does not begin with the word `cut`.
     pub(super) fn cut(&mut self, start: usize) -> Option<Result<Line, Wrong>> {
         self.at = start;
         let advice =

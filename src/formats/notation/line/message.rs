@@ -1,12 +1,12 @@
-//! Reads what follows a message's arrow.
+//! Parses the part of a message statement after the arrow.
 
 use super::{Message, Reader, What, Wrong};
 
-/// How many copies of a message may arrive.
+/// The maximum number of copies of a message that one receiver can get.
 const MAX_COPIES: usize = 8;
 
 impl Reader {
-    /// Receivers, how long each copy takes, by which name it is received, and what lost it when.
+    /// Parses a message's receivers, delays and `as` name, and the cause and time of any loss.
     pub(super) fn message(&mut self, arrives: bool) -> Result<What, Wrong> {
         let mut message = self.receivers(Message::default(), arrives)?;
         if arrives && self.take_word("as") {
@@ -38,8 +38,8 @@ impl Reader {
         Ok(What::Message(message))
     }
 
-    /// Names with commas between, each with what its clock shows and the times of its copies: what follows without a comma is
-    /// no name.
+    /// Parses a comma-separated list of receivers, each with its clock reading and delays. A word that does
+    /// not follow a comma is not a receiver.
     fn receivers(&mut self, mut message: Message, arrives: bool) -> Result<Message, Wrong> {
         loop {
             let name = self.name()?;
@@ -53,7 +53,7 @@ impl Reader {
         }
     }
 
-    /// How long each copy to a receiver takes.
+    /// Parses a receiver's `+N` delays, one for each copy of the message.
     fn times(&mut self, arrives: bool) -> Result<Vec<u32>, Wrong> {
         let mut copies = Vec::new();
         while self.peek() == Some('+') {

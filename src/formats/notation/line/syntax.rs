@@ -1,10 +1,10 @@
-//! What a line says, with lanes and events still by name.
+//! The syntax tree of one line, before the names of lanes and events are resolved.
 
 use std::ops::Range;
 
 use lightcone_engine::sim::EventKind;
 
-/// What a line says.
+/// A parsed line of the figure notation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::notation) enum Line {
     Nothing,
@@ -13,81 +13,82 @@ pub(in crate::notation) enum Line {
     Pinned,
     Wait(u32),
     Deeds(Vec<Deed>),
-    /// A cut's name, and lanes with their counts of events.
+    /// A cut's name, and the number of events inside the cut for each listed lane.
     Cut(Word, Vec<(Word, usize)>),
 }
 
-/// A word and the letter on its line at which it begins, counted from 1.
+/// A word and the column at which it begins, starting at 1.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::notation) struct Word {
     pub(in crate::notation) text: String,
     pub(in crate::notation) column: usize,
 }
 
-/// Something that a lane does.
+/// A parsed statement, which describes one action of a lane.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::notation) struct Deed {
     pub(in crate::notation) lane: Word,
-    /// The name of its event.
+    /// The name given to the statement's event in brackets, if any.
     pub(in crate::notation) name: Option<Word>,
-    /// Its letters on the line.
+    /// The statement's character range within its line.
     pub(in crate::notation) span: Range<usize>,
-    /// What the lane's clock shows, as it is written.
+    /// The lane's clock reading, as written in the source.
     pub(in crate::notation) reading: String,
     pub(in crate::notation) what: What,
     pub(in crate::notation) text: String,
     pub(in crate::notation) spelling: Spelling,
 }
 
-/// What tells a statement from a line that only looks like one.
+/// Details of how a statement was written, used to detect lines that parse as statements only by accident.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(in crate::notation) struct Spelling {
-    /// Whether it is a word, a colon and a label, as a heading is too.
+    /// Whether the statement is just `word: label`, which is also what a heading looks like.
     pub(in crate::notation) is_bare: bool,
-    /// The column of its label, if that has no quotes.
+    /// The column of the statement's label, if that label is unquoted.
     pub(in crate::notation) label: Option<usize>,
 }
 
-/// What is done, with the receivers by name.
+/// The kind of a parsed action. Receivers are still identified by name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::notation) enum What {
     Event(EventKind),
     Message(Message),
-    /// A message from somewhere that has no lane.
+    /// Receiving a message from outside the figure.
     FromOutside,
-    /// A message to somewhere that has no lane.
+    /// Sending a message to outside the figure.
     ToOutside,
-    /// About something that was named before: a message, or a stretch of time.
+    /// An action on a named message or a named time interval.
     Named(Verb, Word),
 }
 
-/// A message, perhaps to several.
+/// A parsed message to one or more receivers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(in crate::notation) struct Message {
-    /// Each receiver, and how long each copy to it takes; none if it is lost, or if a later line says when it arrives.
+    /// Each receiver with the delay of each copy, in instants. There are no delays if the message is lost or
+    /// is received on a later line.
     pub(in crate::notation) to: Vec<(Word, Vec<u32>)>,
-    /// What the clock of each receiver shows then, if it is said.
+    /// Each receiver's clock reading on arrival, or an empty string if none is given.
     pub(in crate::notation) readings: Vec<String>,
-    /// By which name a later line says when it arrives.
+    /// The name given with `as`, by which a later line receives the message.
     pub(in crate::notation) name: Option<Word>,
-    /// For each receiver, the names of its receives.
+    /// For each receiver, the names of its receive events.
     pub(in crate::notation) receives: Vec<Vec<Option<Word>>>,
-    /// How many of the first receivers it reaches. To the others it is lost.
+    /// The number of leading entries of `to` that the message reaches. It is lost on the way to the others.
     pub(in crate::notation) reached: usize,
     pub(in crate::notation) by: String,
-    /// After how many instants it is lost, if that is said.
+    /// The number of instants after which the message is lost, if the source specifies it.
     pub(in crate::notation) after: Option<u32>,
 }
 
-/// What is done with something that has a name.
+/// A keyword that acts on a named message or a named time interval.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::notation) enum Verb {
-    /// A message arrives.
+    /// The named message arrives.
     Receives,
-    /// A message that arrived before is handed on.
+    /// The named message, which has already arrived, is delivered to the application.
     Delivers,
-    /// A stretch of time begins.
+    /// The named time interval begins.
     Begins,
-    /// It ends.
+    /// The named time interval ends.
     Ends,
 }

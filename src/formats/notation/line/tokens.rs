@@ -1,4 +1,4 @@
-//! Reads signs, keywords, names and numbers.
+//! Parses punctuation, keywords, names and numbers.
 
 use super::{MAX_INSTANTS, Reader, Word, Wrong};
 
@@ -14,7 +14,7 @@ impl Reader {
         self.letters.get(self.at).copied()
     }
 
-    /// The line may be one of a list: `- a -> b`, `1. a -> b`.
+    /// Skips a leading list marker, as in `- a -> b` or `1. a -> b`.
     pub(super) fn skip_bullet(&mut self) {
         let is_sign = self.peek().is_some_and(|it| "-*•".contains(it));
         let digits = self.letters[self.at..].iter().take_while(|it| it.is_ascii_digit()).count();
@@ -25,7 +25,7 @@ impl Reader {
         }
     }
 
-    /// Whether nothing or a comment is left.
+    /// Returns whether the rest of the line is blank or a comment.
     pub(super) fn is_at_end(&mut self) -> bool {
         self.peek().is_none_or(|it| it == '#')
     }
@@ -38,12 +38,13 @@ impl Reader {
         is_next
     }
 
-    /// A word that stands alone, with a blank or the end behind it. A lane may be named like it, if a sign follows.
+    /// Consumes the keyword `word` if whitespace or the end of the line follows it. If an arrow comes next,
+    /// it is a lane name and is not consumed.
     pub(super) fn take_word(&mut self, word: &str) -> bool {
         let before = self.at;
         let is_alone = |it: Option<&char>| it.is_none_or(|it| it.is_whitespace());
         self.peek();
-        // Phones begin a line with a capital by themselves.
+        // Ignore case, because phones capitalise the start of a line automatically.
         let next: String = self.letters[self.at..].iter().take(word.len()).collect();
         if next.eq_ignore_ascii_case(word) && is_alone(self.letters.get(self.at + word.len())) {
             self.at += word.len();
@@ -57,7 +58,7 @@ impl Reader {
         false
     }
 
-    /// A word with nothing behind it. A lane may be named like it.
+    /// Consumes the keyword `word` only if it ends the line, so that a lane may have the same name.
     pub(super) fn take_last_word(&mut self, word: &str) -> bool {
         let before = self.at;
         let is_it = self.take_word(word) && self.is_at_end();
@@ -65,7 +66,7 @@ impl Reader {
         is_it
     }
 
-    /// A word with a colon that begins a line and says what follows: `lanes: a, b`, `Title: so`.
+    /// Consumes `word` followed by a colon, ignoring case, as in `lanes: a, b` or `Title: Example`.
     pub(super) fn take_heading(&mut self, word: &str) -> bool {
         self.peek();
         let rest: String = self.letters[self.at..].iter().collect();
@@ -83,7 +84,8 @@ impl Reader {
         Err((self.column(), format!("{rest:?} is not understood here; {advice}")))
     }
 
-    /// A name: letters, digits, `_`, `-`, `.`, `'` and `*`, or anything in quotes.
+    /// Parses a name, which consists of letters, digits, `_`, `-`, `.`, `'` and `*`, or of any text in
+    /// quotes.
     pub(super) fn name(&mut self) -> Result<Word, Wrong> {
         let found = self.peek();
         let column = self.column();
@@ -111,7 +113,7 @@ impl Reader {
 
     pub(super) fn names(&mut self) -> Result<Vec<Word>, Wrong> {
         let mut names = vec![self.name()?];
-        // Commas are welcome, and blanks do.
+        // Names may be separated by commas or just by spaces.
         while self.take(",") || self.peek().is_some_and(|it| it.is_alphanumeric() || it == '"') {
             names.push(self.name()?);
         }
@@ -143,7 +145,8 @@ impl Reader {
             .ok_or_else(|| (column, format!("a number of lines from 1 to {MAX_INSTANTS} should stand here")))
     }
 
-    /// What a clock shows, up to a blank; a colon at its end begins the text, and a comma the next receiver.
+    /// Parses a clock reading up to the next space. A trailing colon or comma is excluded, because it starts
+    /// the label or the next receiver.
     pub(super) fn reading(&mut self) -> Result<String, Wrong> {
         let (from, column) = (self.at, self.column());
         while self.letters.get(self.at).is_some_and(|it| !it.is_whitespace()) {

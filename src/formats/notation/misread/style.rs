@@ -1,21 +1,21 @@
-//! How a name is spelt. The lanes of one figure are usually spelt alike.
+//! Classifies names by their spelling style. The lanes of one figure usually share a style.
 
-/// The words for a process that do not end in `er` or `or`.
+/// Common role names for a process, other than those that end in `er` or `or`.
 const ROLES: &str =
     "client participant node replica primary backup database disk store cache proxy bank network master host";
 
-/// A way to spell names.
+/// The spelling style of a lane name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Style {
-    /// `a`, `p1`
+    /// A single lowercase letter with an optional suffix, such as `a` or `p1`.
     LowerSymbol,
-    /// `P`, `N_2`
+    /// A single uppercase letter with an optional suffix, such as `P` or `N_2`.
     UpperSymbol,
-    /// `alice`
+    /// A word that starts in lowercase, such as `alice`.
     Lower,
-    /// `Alice`
+    /// A capitalised word, such as `Alice`.
     Capitalised,
-    /// `DB`, `Node1`, `7`
+    /// Any other name, such as `DB`, `Node1` or `7`.
     Other,
 }
 
@@ -37,7 +37,8 @@ impl Style {
     }
 }
 
-/// Whether a word names a process by its role, as `Coordinator` does beside `A` and `B`.
+/// Returns whether `name` describes a process's role, such as a `Coordinator` alongside the lanes `A` and
+/// `B`.
 pub(super) fn is_role(name: &str) -> bool {
     let name = name.to_lowercase();
     name.ends_with("er") || name.ends_with("or") || ROLES.split(' ').any(|role| role == name)

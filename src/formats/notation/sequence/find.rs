@@ -1,34 +1,35 @@
-//! Finds the diagrams of a text: alone in it, or among the prose of Markdown, AsciiDoc or HTML.
+//! Locates the diagrams in a text, whether they stand alone or are embedded in Markdown, AsciiDoc or HTML.
 
 use super::{Language, MAX_BYTES, is_among};
 
-/// The heads of other kinds of diagrams. Some are ordinary words, so they count only in a first line.
+/// The headers of diagrams other than sequence diagrams. Some are ordinary words, so they count only on a
+/// first line.
 const OTHER_MERMAID: &str = "flowchart graph classDiagram stateDiagram stateDiagram-v2 erDiagram gantt pie journey gitGraph \
                              mindmap timeline quadrantChart requirementDiagram zenuml kanban C4Context C4Container C4Component \
                              C4Dynamic C4Deployment sankey-beta xychart-beta block-beta packet-beta architecture-beta";
 const OTHER_PLANTUML: &str = "mindmap gantt wbs json yaml salt ditaa dot ebnf regex chen";
 
-/// The words that may follow such a head of Mermaid.
+/// The words that may follow one of the headers in `OTHER_MERMAID`.
 const BEHIND_HEAD: &str = "TB TD BT LR RL title showData";
 
-/// Lines without their margins, each with its number.
+/// Trimmed source lines, each with its line number.
 pub(super) type Lines<'t> = Vec<(u32, &'t str)>;
 
-/// A diagram that is not read yet.
+/// A diagram that has been located but not parsed yet.
 pub(super) struct Found<'t> {
     pub(super) language: Language,
     pub(super) line: u32,
-    /// Its head, if it is no sequence diagram.
+    /// The diagram's header line, if it is not a sequence diagram.
     pub(super) other_kind: Option<&'t str>,
-    /// The last heading above it.
+    /// The last heading above the diagram.
     pub(super) heading: &'t str,
-    /// The title in its front matter.
+    /// The title from the diagram's front matter.
     pub(super) title: &'t str,
-    /// What follows its head.
+    /// The diagram's lines after its header.
     pub(super) lines: Lines<'t>,
-    /// Whether it opens the text, or a fence that names its language.
+    /// Whether the diagram is at the start of the text, or of a code fence that names its language.
     pub(super) is_first: bool,
-    /// Whether it waits for `@enduml`.
+    /// Whether the diagram began with `@start…`, and so is expected to end with `@end…`.
     pub(super) is_framed: bool,
 }
 
@@ -46,7 +47,7 @@ impl<'t> Found<'t> {
         }
     }
 
-    /// The diagram that begins on a line, wherever that stands.
+    /// Starts a diagram if `line` is an explicit header, which may appear anywhere in the text.
     fn of_head(number: u32, line: &'t str) -> Option<Self> {
         let (word, rest) = line.split_once([' ', '\t', ';', '(']).unwrap_or((line, ""));
         let is_alone = rest.is_empty() || rest.trim_start().starts_with("%%") || rest.contains(':');
@@ -58,7 +59,8 @@ impl<'t> Found<'t> {
         Some(Self { other_kind, is_framed: true, ..Self::new(Language::PlantUml, number) })
     }
 
-    /// The diagram that begins on the first line of a text, or of a fence for a language, without such a head.
+    /// Starts a diagram without an explicit sequence diagram header, from the first line of the text or of a
+    /// code fence that names a language.
     fn of_first(number: u32, line: &'t str, fenced: Option<Language>) -> Option<Self> {
         let mut words = line.split([' ', '\t', ';', ':']).filter(|word| !word.is_empty());
         let is_head = words.next().is_some_and(|word| OTHER_MERMAID.split(' ').any(|head| head == word))
@@ -70,7 +72,7 @@ impl<'t> Found<'t> {
         Some(Self { other_kind, lines: vec![(number, line)], ..Self::new(language, number) })
     }
 
-    /// Whether a line is the first behind it.
+    /// Returns whether `line` is the first line after this diagram.
     fn ends_at(&self, line: &str) -> bool {
         let is_delimiter = ["....", "----"].contains(&line) && !self.is_framed;
         let is_tag = ["</div", "</pre", "{{<", "{%"].iter().any(|tag| line.starts_with(tag));
@@ -78,7 +80,7 @@ impl<'t> Found<'t> {
     }
 }
 
-/// The lines of a text, without the margin of a quotation.
+/// Returns the numbered lines of `text`, with whitespace and leading `>` quotation markers removed.
 pub(super) fn lines(text: &str) -> impl Iterator<Item = (u32, &str)> {
     let text = &text[..text.floor_char_boundary(MAX_BYTES)];
     let is_margin = |it: char| it.is_whitespace() || it == '>' || it == '\u{feff}';
@@ -86,7 +88,7 @@ pub(super) fn lines(text: &str) -> impl Iterator<Item = (u32, &str)> {
     (1..).zip(lines.map(move |line| line.trim_start_matches(is_margin).trim_end()))
 }
 
-/// If a line is a fence, the language that it names.
+/// Returns `None` if `line` is not a code fence, and otherwise the diagram language that it names, if any.
 fn fence(line: &str) -> Option<Option<Language>> {
     let signs = ["```", "~~~", ":::", "[plantuml", "[mermaid", "<div class", "<pre class"];
     let names = [("mermaid", Language::Mermaid), ("Mermaid", Language::Mermaid), ("uml", Language::PlantUml)];
@@ -94,11 +96,11 @@ fn fence(line: &str) -> Option<Option<Language>> {
     signs.iter().any(|sign| line.starts_with(sign)).then(named)
 }
 
-/// The diagrams of all kinds.
+/// Locates all diagrams in `text`, including those that are not sequence diagrams.
 pub(super) fn all(text: &str) -> Vec<Found<'_>> {
     let (mut all, mut is_open) = (Vec::<Found<'_>>::new(), false);
     let (mut fenced, mut is_first, mut heading, mut title) = (None, true, "", "");
-    // The end of the front matter or directive that is being skipped.
+    // The terminator of the front matter or directive that is being skipped.
     let mut until = None;
     for (number, line) in lines(text).filter(|(_, line)| !line.is_empty()) {
         let mut found = Found::of_head(number, line);
@@ -107,7 +109,7 @@ pub(super) fn all(text: &str) -> Vec<Found<'_>> {
             (fenced, is_open, title, until) = (language, false, "", None);
         } else if found.is_some() {
             until = None;
-            // A comment or directive above `@startuml` is no diagram of its own.
+            // A comment or directive above `@startuml` is not a separate diagram.
             let is_above = |it: &mut Found<'_>| is_open && it.language == Language::PlantUml && !it.is_framed;
             is_first |= all.pop_if(is_above).is_some();
         } else if let Some(open) = all.last_mut().filter(|_| is_open) {
@@ -131,7 +133,7 @@ pub(super) fn all(text: &str) -> Vec<Found<'_>> {
             (is_open, is_first, title) = (true, false, "");
         }
     }
-    // A log may mention a head.
+    // A log may merely mention a diagram header.
     all.retain(|found| found.is_first || found.lines.iter().any(|(_, line)| line.contains("->")));
     all
 }

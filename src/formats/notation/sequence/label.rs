@@ -4,7 +4,7 @@ use lightcone_words::controls::printable;
 
 use super::{first_word, is_among};
 
-/// The tags that format text. Others stay, as in `List<T>`.
+/// The formatting tags that are removed from labels. Other angle brackets are kept, as in `List<T>`.
 const TAGS: &str = "br b i u s em strong small code sub sup span font color size back img";
 
 const ENTITIES: [(&str, char); 8] = [
@@ -18,13 +18,14 @@ const ENTITIES: [(&str, char); 8] = [
     ("larr", '←'),
 ];
 
-/// The most bytes of a tag or an entity.
+/// The maximum length of a tag or an entity, in bytes.
 const MAX_MARKUP: usize = 80;
 
-/// A longer label finds no room between the lanes.
+/// The maximum length of a label, in characters. A longer one would not fit between the lanes.
 const MAX_LETTERS: usize = 48;
 
-/// What stands for the tag or entity with which a text begins, and the text behind it.
+/// If `text` starts with a tag or an entity, returns its replacement character, if any, and the remaining
+/// text.
 fn markup(text: &str) -> Option<(Option<char>, &str)> {
     let near = &text[..text.floor_char_boundary(MAX_MARKUP)];
     if let Some(tag) = near.strip_prefix('<') {
@@ -41,19 +42,19 @@ fn markup(text: &str) -> Option<(Option<char>, &str)> {
     Some((Some(letter), &text[inside.len() + 2..]))
 }
 
-/// A text without tags, entities and line breaks.
+/// Converts `text` to one line of plain text, removing tags and decoding entities.
 pub(super) fn plain(mut text: &str) -> String {
     let mut out = String::new();
     while let Some(first) = text.chars().next() {
         let (letter, rest) = markup(text).unwrap_or((Some(first), &text[first.len_utf8()..]));
-        // The notation reads all of these as its quote.
+        // The notation treats all of these as a double quote.
         out.extend(letter.map(|it| if "“”„".contains(it) { '"' } else { it }));
         text = rest;
     }
     Vec::from_iter(printable(&out).split_whitespace()).join(" ")
 }
 
-/// A text of at most [`MAX_LETTERS`].
+/// Truncates `text` to at most [`MAX_LETTERS`] characters, ending with an ellipsis if it was longer.
 pub(super) fn short(text: &str) -> String {
     match text.chars().nth(MAX_LETTERS) {
         Some(_) => text.chars().take(MAX_LETTERS - 1).chain(['…']).collect(),
@@ -61,17 +62,17 @@ pub(super) fn short(text: &str) -> String {
     }
 }
 
-/// A line as a sentence cites it.
+/// Shortens `line` and puts it in quotation marks, for use in a message.
 pub(super) fn quoted(line: &str) -> String {
     format!("“{}”", short(&plain(line)))
 }
 
-/// A name without the quotes around it.
+/// Strips the double quotes around `name`, or returns `None` if it is not quoted.
 pub(super) fn unquoted(name: &str) -> Option<&str> {
     name.strip_prefix('"')?.strip_suffix('"')
 }
 
-/// Whether a note is only a clock's stamp, such as `[1,0]` or `VC = (2, 1)`.
+/// Returns whether a note contains only a logical timestamp, such as `[1,0]` or `VC = (2, 1)`.
 pub(super) fn is_stamp(note: &str) -> bool {
     let (word, _) = first_word(note);
     let is_clock = is_among(word.trim_end_matches(char::is_numeric), "v vc c l lc ts clock lamport vector");
