@@ -1,5 +1,5 @@
-//! The store: elections and quorums in every order against answers that are known, reads of a deposed leader against a table
-//! worked out by hand, and what is claimed of every run over a thousand seeds.
+//! Tests the replicated store: exhaustive searches of elections and quorums against known results, reads from
+//! a deposed leader against a table of expected values, and invariants over 1,000 seeds.
 
 use std::cell::Cell;
 use std::sync::Arc;
@@ -14,15 +14,15 @@ use lightcone::sim::{Act, Dial, Engine, MessageRef, NoteKind, Script, Settings, 
 
 use crate::claims::{assumptions, draw};
 
-/// Elections up to a term: nobody runs for a later one, and leaders say once that they lead.
+/// The state space of leader elections up to a maximum term. Each leader announces itself only once.
 struct Elections<'o> {
     orders: &'o Orders,
     members: usize,
-    /// The last term that is run for. The first is 2.
+    /// The highest term for which a member may start an election. The first election is for term 2.
     last: u32,
 }
 
-/// A state, and who has ever led each term, a bit a member.
+/// A search state, and for each term a bitmask of the members that have led it.
 #[derive(Clone)]
 struct Led(Moment, [u8; 4]);
 
@@ -73,8 +73,8 @@ impl System for Elections<'_> {
     }
 }
 
-/// Searches the elections of so many members, and says how many states there are and how many steps it takes to two leaders
-/// in one term.
+/// Searches every interleaving of an election. Returns the number of states visited, and the number of steps
+/// needed to get two leaders in one term, if that is possible.
 fn elect(members: usize, votes: usize, keeps_votes: bool, terms: u32, crashes: u8) -> (usize, Option<usize>) {
     let mut setup = RunSpec::of(scenes::find("antarctica").expect("a scene")).setup();
     setup.nodes.truncate(members);
@@ -106,12 +106,14 @@ fn elect(members: usize, votes: usize, keeps_votes: bool, terms: u32, crashes: u
 
 #[test]
 fn a_term_has_two_leaders_exactly_where_two_groups_of_voters_need_not_meet() {
-    // Members, votes needed, whether votes outlast a crash, terms, crashes; and in how many steps there are two leaders.
+    // Columns: members, votes needed, whether votes are persisted, terms, crashes, and steps until there are
+    // two leaders.
     let cases = [
         (3, 2, true, 1, 0, None),
         (3, 2, true, 1, 1, None),
         (3, 2, true, 1, 2, None),
-        // Two run, one votes, crashes, comes back and votes again: the crash and the restart are a step each.
+        // With two candidates, the third member votes, crashes, restarts and votes again. The crash and the
+        // restart are one step each.
         (3, 2, false, 1, 1, Some(8)),
         (3, 1, true, 1, 0, Some(2)),
         (4, 3, true, 1, 0, None),
@@ -134,7 +136,8 @@ fn two_terms_and_a_crash_have_one_leader_each() {
     assert_eq!(found, None);
 }
 
-/// In how many of so many runs somebody leads in time, by hundredths, when patience is spread over so many milliseconds.
+/// Returns the percentage of runs that elect a leader in time when election timeouts are randomised over
+/// `spread` milliseconds.
 fn leads_in_time(spread: i64, runs: u64) -> u64 {
     let dials = [("antarctica.spread".to_owned(), spread * 1_000_000)].into();
     let settings = Settings { dials, ..Settings::default() };
@@ -159,7 +162,8 @@ fn leads_in_time(spread: i64, runs: u64) -> u64 {
 
 #[test]
 fn the_more_patience_is_spread_the_more_often_somebody_leads() {
-    // By a model of the same rules, over 4,000 runs each: 0, 21, 74, 99.8 and 100 of a hundred.
+    // A separate model of the same rules gave 0, 21, 74, 99.8 and 100 % for increasing spreads, over 4,000
+    // runs each.
     for (spread, least, most, runs) in
         [(0, 0, 0, 20), (10, 14, 28, 300), (20, 66, 82, 300), (200, 100, 100, 1_000)]
     {
@@ -168,20 +172,21 @@ fn the_more_patience_is_spread_the_more_often_somebody_leads() {
     }
 }
 
-/// One client writes 1, and another reads twice. In every order.
+/// The state space of all interleavings in which one client writes 1 and another reads up to twice.
 struct Quorums<'o> {
     orders: &'o Orders,
     writer: NodeId,
     reader: NodeId,
-    /// Who may take over the lead, once.
+    /// The member that may take over as leader once, if any.
     heir: Option<NodeId>,
 }
 
-/// A state, and for each of the reads whether the write had ended before it began: 0 is not known yet, 1 no, 2 yes.
+/// A search state, and for each read whether the write completed before the read began (0 = not yet known, 1
+/// = no, 2 = yes).
 #[derive(Clone)]
 struct Reading(Moment, [u8; 2]);
 
-/// How many states are seen at most.
+/// The maximum number of states that a search may visit.
 const MAX_STATES: usize = 40_000_000;
 
 const A: NodeId = NodeId(0);
@@ -213,7 +218,7 @@ impl System for Quorums<'_> {
 
     fn choices(&self, state: &Reading, choices: &mut Vec<Step>) {
         self.orders.choices(&state.0, choices);
-        // Nobody loses patience but for who may lead next.
+        // Only the designated next leader may time out.
         choices.retain(|choice| match choice {
             Step::Timer(node, _) => {
                 let has_run =
@@ -234,11 +239,12 @@ impl System for Quorums<'_> {
     }
 }
 
-/// Whether some order makes the reader read 1 and then 0, and whether some makes it read 0 after the write has ended.
+/// Searches every interleaving for two anomalies. Returns whether the reader can see 1 and then 0, and
+/// whether it can see 0 after the write has completed.
 fn goes_wrong(setup: &Setup, [writer, reader]: [NodeId; 2], heir: Option<NodeId>) -> [bool; 2] {
     let orders = Orders::new(setup.clone(), Powers::default());
     let quorums = || Quorums { orders: &orders, writer, reader, heir };
-    // One search answers both questions: it ends early only once it has seen both.
+    // One search looks for both anomalies, and stops early only when it has found both.
     let (seen, found) = (quorums(), Cell::new([false; 2]));
     let has_both = |state: &Reading| {
         let (reads, [goes_back, was_late]) = (seen.answers(&state.0, reader).0, found.get());
@@ -248,12 +254,14 @@ fn goes_wrong(setup: &Setup, [writer, reader]: [NodeId; 2], heir: Option<NodeId>
     };
     let mut search = Search::new(quorums(), has_both, MAX_STATES);
     assert!(!matches!(search.run(), Outcome::Stopped), "stopped after {} states", search.states());
-    // Clients number their first operation by chance, and the number decides nothing. Timers are not let run out.
+    // Allow two caveats: clients pick a random first operation number, which affects nothing, and timers are
+    // not allowed to fire.
     assert!(orders.doubts().len() <= 2, "{:?}", orders.doubts());
     found.get()
 }
 
-/// The same where nobody leads: so many hold a write, so many are asked by a read, and so many told what it found.
+/// Searches a leaderless store for non-monotonic and stale reads. `holds` is the write quorum, `of` the read
+/// quorum, and `told` the write-back quorum.
 fn quorums_go_wrong(holds: usize, of: usize, told: usize) -> [bool; 2] {
     let mut setup = RunSpec::of(scenes::find("promises").expect("a scene")).setup();
     let rules = Rules {
@@ -278,7 +286,8 @@ fn quorums_go_wrong(holds: usize, of: usize, told: usize) -> [bool; 2] {
     goes_wrong(&setup, [A, B], None)
 }
 
-/// M1 leads, and M2 may take over. B writes at M3, and A reads at M1; twice if `LIGHTCONE_ALL_ORDERS` is set, which takes minutes.
+/// Server M1 leads and M2 may take over. Client B writes to M3 while client A reads from M1. With
+/// `LIGHTCONE_ALL_ORDERS` set, A reads twice, which takes minutes.
 #[test]
 fn reads_that_a_majority_confirms_are_never_stale_in_any_order() {
     for (reads, expected) in [("memory", [false, true]), ("majority", [false, false])] {
@@ -297,8 +306,8 @@ fn reads_that_a_majority_confirms_are_never_stale_in_any_order() {
 
 #[test]
 fn quorums_that_overlap_meet_what_has_ended_and_only_telling_keeps_the_order() {
-    // How many hold a write, how many a read asks; then whether it can read new and then old, whether old after the write has
-    // ended, and whether new and then old when what was found is told to as many as hold a write.
+    // Columns: write quorum, read quorum, and whether each anomaly is possible: new then old, old after the
+    // write completed, and new then old despite write-back to a write quorum.
     let cases = [
         (1, 1, true, true, true),
         (1, 2, true, true, true),
@@ -316,17 +325,17 @@ fn quorums_that_overlap_meet_what_has_ended_and_only_telling_keeps_the_order() {
     }
 }
 
-/// When A reads at M1 in the scene of the deposed leader, what else happens, and what it reads from memory, after asking a
-/// majority, and under a lease. `None` is no answer within a second.
+/// A test case in which a client reads from the deposed leader M1 at `at` milliseconds. `reads` holds the
+/// expected results of a local read, a majority read and a lease read; `None` means no reply within a second.
 struct ReadAt {
     at: u64,
-    /// Whether B writes 2 when M2 leads.
+    /// Whether client B writes the value 2 after the new leader takes over.
     is_written: bool,
-    /// By how many hundredths M1's clock is slow.
+    /// The percentage by which the old leader's clock runs slow.
     slow: i64,
-    /// Whether M2 and M3 crash when the line is cut.
+    /// Whether both followers crash when the partition begins.
     are_down: bool,
-    /// Whether M1 is paused for three seconds between its look at what it holds and its answer.
+    /// Whether the old leader pauses for three seconds between reading its value and replying.
     is_paused: bool,
     reads: [Option<u32>; 3],
     is_stale: [bool; 3],
@@ -346,19 +355,19 @@ fn a_deposed_leader_answers_as_worked_out_by_hand() {
     };
     let rows = [
         row(1_700, [Some(1), Some(1), Some(1)], NO),
-        // The line is cut for half a second, and M1 leads alone.
+        // Half a second into the partition, M1 is still the only leader.
         row(2_500, [Some(1), None, Some(1)], NO),
-        // 1.95 s after the last heartbeat that was answered.
+        // 1.95 s after the last acknowledged heartbeat.
         row(3_550, [Some(1), None, None], NO),
-        // M2 leads, and nothing was written since.
+        // M2 has become leader, but nothing has been written since.
         ReadAt { is_written: false, ..row(3_900, [Some(1), None, None], NO) },
         row(3_900, [Some(1), None, None], [true, false, false]),
-        // 2.2 s after the last heartbeat that was answered, by a clock that is slow by 15 %.
+        // 2.2 s after the last acknowledged heartbeat, with a clock that runs 15 % slow.
         ReadAt { slow: 15, ..row(3_880, [Some(1), None, Some(1)], [true, false, true]) },
-        // It is told 1 after 2 was written, and had asked before.
+        // The reply 1 arrives after 2 was written, but the read began before that write.
         ReadAt { is_paused: true, ..row(2_500, [Some(1), None, Some(1)], NO) },
         ReadAt { are_down: true, ..row(3_900, [Some(1), None, None], NO) },
-        // The line is back, and M1 has not heard of the second term.
+        // The partition has healed, but M1 has not yet learnt of term 2.
         row(8_010, [Some(1), Some(2), Some(2)], [true, false, false]),
         row(9_500, [Some(2), Some(2), Some(2)], NO),
     ];
@@ -383,7 +392,7 @@ fn a_deposed_leader_answers_as_worked_out_by_hand() {
             script.order(at(row.at), A, "read", 0);
             script.act(at(8_000), Act::Join { group: vec![A, m1] });
             if row.is_paused {
-                // To all others an answer that is late is the same as one that was given late.
+                // To other nodes, a delayed reply is indistinguishable from a pause before sending it.
                 let answer = MessageRef { from: m1, to: A, nth: 1, copy: 0 };
                 script.act(Duration::micros(2_501_500), Act::Delay(answer, Duration::secs(3)));
                 let spawn = Arc::clone(&setup.spawn);
@@ -411,7 +420,8 @@ fn what_is_claimed_of_every_run_holds_for_a_thousand_seeds() {
     for id in ["antarctica", "deposed", "two-questions", "promises"] {
         let scene = scenes::find(id).expect("a scene");
         for seed in 0..1_000 {
-            // Clocks are right, nobody lies, and all else may be broken. Each fault and choice is drawn on its own.
+            // Clock faults and Byzantine faults stay off. Every other fault and each choice dial is sampled
+            // independently.
             let mut assume = assumptions(seed);
             assume.extend(["clocks", "liars"].map(|fault| (fault.to_owned(), true)));
             let choices = scene.dials.iter().filter(|dial| !dial.choices.is_empty());

@@ -1,7 +1,7 @@
-//! Random networks under random faults and random hands, held against what is true of every run.
+//! Swarm test of the engine's invariants on random networks with random faults and user actions.
 //!
-//! Each case switches some faults fully off and lets the others in at wild rates, and a hand does what it can
-//! think of. A failure names the line that repeats it.
+//! Each case disables some faults and gives the others random, often extreme rates. A failure prints the
+//! command that reproduces it.
 
 use std::panic::catch_unwind;
 use std::sync::Arc;
@@ -40,7 +40,7 @@ fn any_two_faults_meet_in_some_case() {
     }
 }
 
-/// Delays each packet by how many it has seen in the life of this process: what no fault may do.
+/// A deliberately non-deterministic fault, which delays each packet according to a process-wide counter.
 #[derive(Clone, Debug)]
 struct Leaky;
 
@@ -58,7 +58,7 @@ static LEAKY: FaultEntry = entry("leaky", |_| Box::new(Leaky));
 
 #[test]
 fn a_canary_is_caught() {
-    // In a world in which no packet gets as far as this fault, there is nothing to be caught.
+    // Not every case can fail, because in some no packet reaches this fault.
     let caught = (0..12).filter(|&seed| catch_unwind(|| case(seed, &[broken(&LEAKY)])).is_err()).count();
     assert!(
         caught >= 6,
@@ -66,7 +66,7 @@ fn a_canary_is_caught() {
     );
 }
 
-/// A place that the run passed, and what it was like there.
+/// A position in a run, with the trace hash and state digest recorded there.
 struct Passed {
     at: Position,
     hash: TraceHash,
@@ -87,12 +87,12 @@ fn case(seed: u64, more: &[FaultSetting]) {
     assert_shrinks(&setup, &played, &mut draw);
 }
 
-/// One of several, which are not none.
+/// Picks a random element of a non-empty slice.
 fn one<T: Clone>(draw: &mut Draw, all: &[T]) -> T {
     all[draw.below(all.len() as u64) as usize].clone()
 }
 
-/// A length of time of any magnitude below 2^`bits` nanoseconds.
+/// Returns a random duration below 2^`bits` nanoseconds, with a random order of magnitude.
 fn length(draw: &mut Draw, bits: u64) -> Duration {
     let magnitude = draw.between(0, bits);
     Duration(draw.below(1 << magnitude))
@@ -146,7 +146,8 @@ fn topology(draw: &mut Draw) -> Topology {
     topology
 }
 
-/// A value of a dial: an end of its range, its default, or anything between, small or large.
+/// Picks a random value for `dial`: its minimum, its maximum, its default, or an intermediate value of random
+/// magnitude.
 fn value(dial: &Dial, draw: &mut Draw) -> i64 {
     let width = dial.least.abs_diff(dial.most);
     match draw.below(6) {
@@ -160,7 +161,8 @@ fn value(dial: &Dial, draw: &mut Draw) -> i64 {
     }
 }
 
-/// Lets the run happen while a hand plays with it, and notes some of the places that it passes.
+/// Runs `setup` with random user actions. Returns the engine and the hashes recorded at a sample of
+/// positions.
 fn play(setup: &Arc<Setup>, draw: &mut Draw) -> (Engine, Vec<Passed>) {
     let mut engine = Engine::new(Arc::clone(setup));
     let mut passed = Vec::new();
@@ -178,7 +180,7 @@ fn play(setup: &Arc<Setup>, draw: &mut Draw) -> (Engine, Vec<Passed>) {
             let at = Position { turn: engine.turns(), actions: engine.actions_done() };
             passed.push(Passed { at, hash: engine.trace().hash(), digest: engine.state_digest() });
         }
-        // A hand may still act where nothing is left to happen.
+        // The user may still act after the run has ended.
         if engine.step().is_err() && draw.below(8) == 0 {
             break;
         }
@@ -186,7 +188,7 @@ fn play(setup: &Arc<Setup>, draw: &mut Draw) -> (Engine, Vec<Passed>) {
     (engine, passed)
 }
 
-/// Something that a hand may do here, most often something that it can.
+/// Generates a random user action, which is usually valid in the engine's current state.
 fn act(engine: &Engine, draw: &mut Draw) -> Act {
     let nodes: Vec<NodeId> = NodeId::first(engine.setup().nodes.len()).collect();
     let node = one(draw, &nodes);
@@ -242,7 +244,7 @@ fn on_packet(engine: &Engine, draw: &mut Draw) -> Option<Act> {
         return None;
     }
     let mut name = one(draw, &packets).name;
-    // Now and then one that does not exist, which is refused.
+    // Occasionally refer to a packet that does not exist, which must be rejected.
     name.nth += u32::from(draw.below(50) == 0) * 1_000_000;
     Some(match draw.below(5) {
         0 => Act::Deliver(name),
@@ -253,7 +255,7 @@ fn on_packet(engine: &Engine, draw: &mut Draw) -> Option<Act> {
     })
 }
 
-/// Every cause comes before its effect, in the trace and in time.
+/// Asserts that every cause precedes its effect, both in trace order and in time.
 fn assert_causes(engine: &Engine) {
     let trace = engine.trace();
     let mut last = TrueTime::ZERO;
@@ -268,7 +270,7 @@ fn assert_causes(engine: &Engine) {
         if let Some(sent) = trace.cause_elsewhere(event) {
             let message = trace.message(event).expect("a receive has a message");
             assert_eq!(trace.node(sent), trace.sender(message));
-            // Only an agent receives what was meant for somebody else.
+            // Only an agent, such as an eavesdropper, receives messages addressed to another node.
             let is_overheard = engine.is_agent(trace.node(event));
             assert!(is_overheard || trace.node(event) == trace.receiver(message));
             assert_eq!(!is_overheard, trace.arrivals(message).contains(&event));
@@ -278,7 +280,8 @@ fn assert_causes(engine: &Engine) {
     assert!(trace.events().all(|event| trace.turn_of(event) <= trace.turns() && event < EventId(u32::MAX)));
 }
 
-/// What held for a while ended after it began, and stayed as long as it had to.
+/// Asserts that every finished span has ordered start and end times and, except for pauses, lasted the
+/// minimum duration.
 fn assert_spans(engine: &Engine) {
     for span in engine.trace().spans() {
         let Some(to) = span.to else { continue };
@@ -289,7 +292,8 @@ fn assert_spans(engine: &Engine) {
     }
 }
 
-/// Each copy of each message is in flight, has arrived, waits at its receiver's door, or was lost: one of them.
+/// Asserts that every copy of a message is in exactly one state: in flight, queued at its receiver, delivered
+/// or lost.
 fn assert_accounts(engine: &Engine) {
     let trace = engine.trace();
     let mut in_flight = vec![0_i64; trace.messages()];
@@ -323,7 +327,7 @@ fn assert_accounts(engine: &Engine) {
     );
 }
 
-/// The tape repeats the run.
+/// Asserts that replaying the recorded actions reproduces the run.
 fn assert_repeats(setup: &Arc<Setup>, played: &Engine, passed: &[Passed]) {
     let mut again = Engine::with_tape(Arc::clone(setup), played.tape().clone(), false);
     let mut places = passed.iter().peekable();
@@ -345,7 +349,8 @@ fn position(engine: &Engine) -> Position {
     Position { turn: engine.turns(), actions: engine.actions_done() }
 }
 
-/// Going back and forth, from kept states or from the start, comes by the same places.
+/// Asserts that seeking backwards and forwards reproduces the recorded hashes, whether from a checkpoint or
+/// from the start.
 fn assert_winds(setup: &Arc<Setup>, played: &Engine, passed: &[Passed], draw: &mut Draw) {
     let mut recording = Recording::with_tape(Arc::clone(setup), played.tape().clone());
     let whole = position(played);
@@ -364,7 +369,8 @@ fn assert_winds(setup: &Arc<Setup>, played: &Engine, passed: &[Passed], draw: &m
     assert_accounts(recording.engine());
 }
 
-/// A part of the tape is a run too: what it cannot do there does nothing.
+/// Asserts that a random subset of the recorded actions gives a valid run when impossible actions are
+/// skipped.
 fn assert_shrinks(setup: &Arc<Setup>, played: &Engine, draw: &mut Draw) {
     let kept: Vec<Action> = played.tape().actions().iter().filter(|_| draw.below(2) == 0).cloned().collect();
     let tape = Tape::new(kept).expect("a part of a tape is in order");

@@ -1,4 +1,5 @@
-//! Beats, answers that run their design, and the playback of a change, on the manual's example.
+//! Tests beats (the narrated parts of a lesson step), answers that run their own design, and playback after a
+//! change. Most tests use `examples/beats.md`.
 
 use lightcone::app::beats::{self, BeatMsg};
 use lightcone::app::paper::{self, Print};

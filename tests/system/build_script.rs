@@ -1,5 +1,5 @@
-//! What `src/build.rs` tells the WebAssembly test runner, and someone who asks for the feature `page`. The script
-//! is compiled alone and run as cargo runs it.
+//! Tests how `src/build.rs` configures the WebAssembly test runner and handles the `page` feature. The script
+//! is compiled on its own and run as Cargo would run it.
 
 use std::fs;
 use std::path::PathBuf;
@@ -7,7 +7,7 @@ use std::process::Command;
 
 use serde_json::Value;
 
-/// A new folder, and the script compiled into it.
+/// Compiles the build script into a new temporary folder. Returns the paths of the folder and the executable.
 fn compiled(name: &str) -> (PathBuf, PathBuf) {
     let folder = std::env::temp_dir().join(format!("lightcone-build-script-{name}-{}", std::process::id()));
     fs::create_dir_all(folder.join("site/lessons")).expect("a folder");

@@ -1,4 +1,5 @@
-//! Orders, forced timeouts and exact instants, as acts on the tape; the same in lessons, and the hand controls.
+//! Tests manual commands, forced timeouts and precisely timed acts, in the engine, in lessons and through the
+//! manual controls.
 
 mod lessons;
 

@@ -1,4 +1,5 @@
-//! The cards and casts of all scenes: what a card shows is its node's state, and reading it changes nothing.
+//! Tests the node cards (state panels) and display names of all scenes. A card must reflect its node's state,
+//! and reading it must have no side effects.
 
 use std::collections::BTreeSet;
 
@@ -8,14 +9,14 @@ use lightcone::sim::{Dial, Engine, EventKind, NodeCard, NodeStatus, Recording, S
 
 use crate::source::{code_of, files};
 
-/// The most characters of a shown name.
+/// The maximum length of a node's display name, in characters.
 const MAX_NAME: usize = 11;
 
-/// Cards are read after each of the first turns of a run, and then at intervals.
+/// Node cards are checked after each of the first `FIRST_TURNS` turns, and then every `INTERVAL` turns.
 const FIRST_TURNS: u64 = 300;
 const INTERVAL: u64 = 37;
 
-/// A scene with its own settings, and with one or two of its dials at either end.
+/// Returns runs of `scene` with its default settings, and with each dial or pair of dials at extreme values.
 pub fn variants(scene: &'static Scene) -> Vec<RunSpec> {
     let ends =
         |dial: &Dial| [dial.least, dial.most].map(|value| (format!("{}.{}", scene.id, dial.id), value));
@@ -37,7 +38,7 @@ fn is_read(engine: &Engine) -> bool {
     engine.turns() <= FIRST_TURNS || engine.turns().is_multiple_of(INTERVAL)
 }
 
-/// Runs to the end, and calls `check` with the cards on the way.
+/// Runs `spec` to completion, periodically calling `check` with the current node cards.
 fn watch(spec: &RunSpec, mut check: impl FnMut(&Engine, &[NodeCard])) -> Engine {
     let mut engine = spec.start();
     while engine.step().is_ok() {
@@ -61,7 +62,7 @@ fn widget<'a>(cards: &'a [NodeCard], node: NodeId, label: &str) -> &'a Widget {
     &row.unwrap_or_else(|| panic!("{} has no row {label:?}", cards[node.index()].name)).widget
 }
 
-/// The number of a count, or how many items a set or a queue holds.
+/// Returns the value of a counter widget, or the number of items in a set or queue widget.
 fn size(widget: &Widget) -> usize {
     match widget {
         Widget::Count { count, .. } => *count as usize,

@@ -1,7 +1,7 @@
-//! The analysis of random runs against a walk over the trace's arrows that knows no shortcut.
+//! Checks the causal analyses of random runs against a brute-force traversal of the event graph.
 //!
-//! Each case is a random network under random faults and a random hand, which also winds the run back and
-//! takes another way. A failure names the line that repeats it.
+//! Each case is a random network with random faults and user actions, including rewinding and branching. A
+//! failure prints the command that reproduces it.
 
 mod clocks;
 mod compare;
@@ -47,7 +47,7 @@ fn runs_are_compared_as_by_a_look_at_every_pair() {
 
 #[test]
 fn the_cases_are_worth_trying_and_catch_broken_clocks() {
-    // Otherwise the others prove nothing.
+    // Without enough variety in the cases, the other tests would pass vacuously.
     let all: Vec<Run> = (0..CASES.count).map(Run::of).collect();
     runs::assert_variety(&all);
     messages::assert_variety(&all);

@@ -1,4 +1,4 @@
-//! Timed acts in lessons, and steps that are played with the hand controls.
+//! Tests timed acts in lessons, and lesson steps that use the manual controls.
 
 use lightcone::app::{
     CLUSTER_LESSON, HandMsg, LessonMsg, Model, Msg, NetworkMsg, Phase, lesson_file, screen,
@@ -35,7 +35,7 @@ fn open(name: &str, text: &str) -> Model {
     model
 }
 
-/// The instant and the node of each event with this label.
+/// Returns the time and node of each event with the given label.
 fn find(trace: &Trace, label: &str) -> Vec<(TrueTime, u16)> {
     trace.events().filter(|it| trace.label(*it) == label).map(|it| (trace.at(it), trace.node(it).0)).collect()
 }
@@ -51,7 +51,7 @@ fn timed_acts_take_place_at_their_instants_in_any_written_order() {
     let trace =
         run("at 1.013 s crash S2; at 0.777 s write 3 at S1; at 100 ms timeout S1; at 1.5s restart S2")
             .unwrap();
-    // A vote and a copy each take one round trip of 40 ms.
+    // Voting and replication each take one 40 ms round trip.
     assert_eq!(find(&trace, "leads 1"), [(millis(140), 0)]);
     assert_eq!(find(&trace, "appends x=3"), [(millis(777), 0)]);
     assert_eq!(find(&trace, "commits index 1"), [(millis(817), 0)]);
@@ -197,7 +197,7 @@ fn the_free_cluster_takes_acts_while_it_plays_and_keeps_no_progress() {
     assert!(model.is_moving());
     assert_eq!(find(model.trace(), "appends x=11"), [(shown, 0)]);
 
-    // Losing one copy makes the run again, with the order at the same instant.
+    // Dropping a replication message reruns the simulation, with the write command at the same time.
     let copy = model.engine().in_flight().last().unwrap().name;
     model.update(Msg::Network(NetworkMsg::Toggle(copy)));
     assert!(model.is_dropped(copy));

@@ -1,5 +1,5 @@
-//! The laws of the clocks, the stamps on demand against clocks that really run, and the trial of the clocks
-//! against a trial by hand. Broken clocks must be found out by the same checks.
+//! Checks the clock conditions, compares on-demand timestamps with those of running clocks, and recounts each
+//! clock's ordering errors by brute force. The same checks must detect deliberately buggy clocks.
 
 use std::cmp::Ordering;
 
@@ -31,7 +31,7 @@ pub fn hold(run: &Run, walk: &Walk<'_>) {
     assert_derivations(run, walk, &stamps);
 }
 
-/// A law and where it is broken.
+/// The result of checking a clock property. The error is a pair of events that violates it.
 type Held = Result<(), (EventId, EventId)>;
 
 fn pairs(trace: &Trace) -> impl Iterator<Item = (EventId, EventId)> {
@@ -43,7 +43,7 @@ fn stamps_of<C: LogicalClock>(trace: &Trace) -> Vec<C::Stamp> {
     fold::run::<C>(trace).collect()
 }
 
-/// e → f implies C(e) < C(f).
+/// Checks the clock condition: if e happened before f, then C(e) < C(f).
 fn causes_come_first<C: LogicalClock>(walk: &Walk<'_>) -> Held {
     let stamps = stamps_of::<C>(walk.trace);
     let is_kept = |(one, other): &(EventId, EventId)| {
@@ -52,7 +52,7 @@ fn causes_come_first<C: LogicalClock>(walk: &Walk<'_>) -> Held {
     pairs(walk.trace).find(|pair| !is_kept(pair)).map_or(Ok(()), Err)
 }
 
-/// e → f exactly when C(e) < C(f).
+/// Checks the strong clock condition: e happened before f if and only if C(e) < C(f).
 fn causes_exactly<C: LogicalClock>(walk: &Walk<'_>) -> Held {
     let stamps = stamps_of::<C>(walk.trace);
     let is_kept = |(one, other): &(EventId, EventId)| {
@@ -62,8 +62,9 @@ fn causes_exactly<C: LogicalClock>(walk: &Walk<'_>) -> Held {
     pairs(walk.trace).find(|pair| !is_kept(pair)).map_or(Ok(()), Err)
 }
 
-/// The first part is the largest wall reading in the causal past, and so ahead of true time by no more than
-/// any clock was; the counter is the longest chain of causes that share it.
+/// Checks the invariants of a hybrid logical clock. The physical part must be the largest wall-clock reading
+/// in the causal past, so it is never further ahead of true time than some clock was. The counter must be the
+/// length of the longest chain of causes with that same physical part.
 fn hybrid_law<C: LogicalClock<Stamp = HybridStamp>>(walk: &Walk<'_>) -> Held {
     let (trace, stamps) = (walk.trace, stamps_of::<C>(walk.trace));
     let ahead = |event: EventId| trace.wall(event).0 - trace.at(event).0 as i64;
@@ -83,7 +84,8 @@ fn hybrid_law<C: LogicalClock<Stamp = HybridStamp>>(walk: &Walk<'_>) -> Held {
     Ok(())
 }
 
-/// What is found on demand is what clocks show that really run.
+/// Asserts that timestamps computed on demand equal `stamps`, which come from running the clocks over the
+/// whole trace.
 fn assert_stamps(run: &Run, stamps: &[EventStamps]) {
     let trace = run.trace();
     let fresh = Stamps::of(trace);
@@ -91,7 +93,7 @@ fn assert_stamps(run: &Run, stamps: &[EventStamps]) {
         assert_eq!(run.stamps.at(trace, &run.causality, event), *stamps, "grown with the run: {event}");
         assert_eq!(fresh.at(trace, &run.causality, event), *stamps, "made at its end: {event}");
     }
-    // Stamps survive crashes: along a node they only grow.
+    // Timestamps strictly increase on each node, even across crashes.
     for event in trace.events() {
         let Some(previous) = trace.previous(event) else {
             assert_eq!(stamps[event.index()].vector.of(trace.node(event)), 1);
@@ -170,7 +172,7 @@ fn assert_derivations(run: &Run, walk: &Walk<'_>, stamps: &[EventStamps]) {
     }
 }
 
-/// Takes the larger stamp and forgets to add one.
+/// A buggy Lamport clock that does not increment past a received timestamp.
 struct Short(LamportStamp);
 
 impl LogicalClock for Short {
@@ -191,7 +193,7 @@ impl LogicalClock for Short {
     }
 }
 
-/// Starts its counter again at each message, though the reading stays.
+/// A buggy hybrid clock that resets its counter on every receive, even if the physical part is unchanged.
 struct Reset(Hybrid);
 
 impl LogicalClock for Reset {
@@ -210,7 +212,8 @@ impl LogicalClock for Reset {
     }
 }
 
-/// The checks find broken clocks out, among as many runs as the sound ones pass.
+/// Asserts that the checks detect each deliberately buggy clock, using the same runs that the correct clocks
+/// pass.
 pub fn assert_canaries(runs: impl Iterator<Item = Run>) {
     let mut caught = [0; 5];
     for run in runs {
@@ -228,7 +231,7 @@ pub fn assert_canaries(runs: impl Iterator<Item = Run>) {
     assert!(caught.iter().all(|caught| *caught > 2), "how often each broken clock was caught: {caught:?}");
 }
 
-/// The trial on all pairs finds a broken Lamport clock guilty wherever it is.
+/// Asserts that `judgement::pairs` counts every ordering violation of a buggy Lamport clock.
 fn assert_trial_of(walk: &Walk<'_>, run: &Run) {
     let trace = run.trace();
     let lamport = clocks::find("lamport").expect("a clock of the catalogue");

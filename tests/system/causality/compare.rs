@@ -1,5 +1,5 @@
-//! What two runs have in common against a look at every pair of events: the run as it was played, and the same network
-//! left to itself.
+//! Checks `Comparison` against a brute-force match of all event pairs, using the same network with and
+//! without user actions.
 
 use lightcone::analysis::{Comparison, Standing};
 use lightcone::base::{EventId, NodeId};
@@ -7,13 +7,15 @@ use lightcone::sim::{EventKind, Recording, Trace};
 
 use super::runs::Run;
 
-/// So many events of either run are compared.
+/// The number of events to compare from each run.
 const EVENTS: usize = 400;
 
-/// What an act is, in words, and how many like it its run had before.
+/// A key that matches events across runs: node name, kind, label, message (sender, receiver, number), and the
+/// count of earlier identical events.
 type Act = (String, EventKind, String, Option<(String, String, u32)>, usize);
 
-/// How many events of the cases are the same in both runs, how many alike, and how many in one alone.
+/// Checks the comparison of `run` with its variant without user actions. Returns the numbers of identical,
+/// similar and unmatched events.
 pub fn hold(run: &Run) -> [usize; 3] {
     let engine = run.recording.engine();
     let played = Recording::with_tape(engine.setup().clone(), engine.tape().clone());

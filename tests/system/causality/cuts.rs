@@ -1,4 +1,4 @@
-//! Cuts against their definition: sets of events, looked at one by one.
+//! Checks operations on cuts against their definitions in terms of explicit sets of events.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +16,7 @@ pub fn hold(run: &Run, walk: &Walk<'_>) {
     for round in 0..18 {
         let event = (!trace.is_empty()).then(|| EventId(draw.below(trace.len() as u64) as u32));
         let cut = match (round % 3, event) {
-            // Any frontier; one that is nearly consistent; one that was there.
+            // Cycle through an arbitrary cut, a nearly consistent one, and the cut at a point in time.
             (0, _) | (_, None) => {
                 let counts: Vec<u32> = NodeId::first(trace.nodes())
                     .map(|node| draw.below(u64::from(causality.lane_len(node)) + 3) as u32)
@@ -55,18 +55,19 @@ fn inside(trace: &Trace, cut: &Frontier) -> BTreeSet<EventId> {
     trace.events().filter(|event| cut.contains(trace, *event)).collect()
 }
 
-/// The definition: with each event all its direct causes.
+/// Returns whether `set` is a consistent cut, that is, whether it contains the direct causes of all its
+/// events.
 fn is_closed(trace: &Trace, set: &BTreeSet<EventId>) -> bool {
     set.iter().all(|event| trace.causes(*event).all(|cause| set.contains(&cause)))
 }
 
-/// The least consistent set around a set: all pasts of its events and themselves.
+/// Returns the smallest consistent cut that contains `set`: its events and their causal pasts.
 fn closure(walk: &Walk<'_>, set: &BTreeSet<EventId>) -> BTreeSet<EventId> {
     let holds = |event: &EventId| set.iter().any(|other| event == other || walk.before(*event, *other));
     walk.trace.events().filter(holds).collect()
 }
 
-/// The greatest consistent set inside a set: the events whose pasts are in it.
+/// Returns the largest consistent cut within `set`: the events whose causal pasts lie entirely in it.
 fn interior(walk: &Walk<'_>, set: &BTreeSet<EventId>) -> BTreeSet<EventId> {
     let holds = |event: &&EventId| walk.past(**event).iter().all(|cause| set.contains(cause));
     set.iter().filter(holds).copied().collect()

@@ -1,4 +1,4 @@
-//! The index of happens-before against the walk.
+//! Checks the happens-before index against a brute-force traversal.
 
 use lightcone::analysis::{Causality, Cone, Relation};
 use lightcone::base::{Cause, Chance, Duration, EventId, NodeId, Seed};
@@ -28,7 +28,7 @@ pub fn hold(run: &Run, walk: &Walk<'_>) {
             assert_eq!(causality.before(event, other), walk.before(event, other), "{event} and {other}");
         }
     }
-    // Every event counts itself once, and the others in its past: n in all too many.
+    // Each vector counts the event itself as well as its past, so subtract `n`.
     let n = trace.len() as u64;
     assert_eq!(causality.ordered_pairs(), sums - n);
     assert_eq!(causality.concurrent_pairs(), n * n.saturating_sub(1) / 2 - (sums - n));
@@ -50,7 +50,7 @@ fn assert_cone(run: &Run, cone: &Cone, events: &[EventId]) {
     assert_eq!(by_lanes, events);
 }
 
-/// What takes too long to be checked for all pairs.
+/// Checks the more expensive causality queries on a random sample of event pairs.
 fn assert_samples(run: &Run, walk: &Walk<'_>) {
     let (trace, causality, mut draw) = (run.trace(), &run.causality, run.draw());
     for _ in 0..60.min(trace.len()) {
@@ -67,7 +67,8 @@ fn assert_samples(run: &Run, walk: &Walk<'_>) {
     }
 }
 
-/// What grew with the run, back and astray, is what is made at its end.
+/// Asserts that an index built incrementally, through rewinds and branches, equals one built from the
+/// finished trace.
 fn assert_same(grown: &Causality, fresh: &Causality, run: &Run) {
     let trace = run.trace();
     assert_eq!(grown.ordered_pairs(), fresh.ordered_pairs());
@@ -75,8 +76,8 @@ fn assert_same(grown: &Causality, fresh: &Causality, run: &Run) {
     assert!(NodeId::first(trace.nodes()).all(|node| grown.lane_len(node) == fresh.lane_len(node)));
 }
 
-/// A run of thousands of rows, in which one node hears nothing for a long time and then everything at once,
-/// against a table of whole vectors.
+/// Checks the causality index against full vector clocks on a large run, in which one node is partitioned for
+/// a long time and then catches up all at once.
 pub fn hold_large() {
     let topology = Topology::star(12, Duration::MICROSECOND);
     let mut setup = gossip(topology, Duration::secs(14), faults_with(&[], &[]));
