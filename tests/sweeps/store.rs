@@ -105,7 +105,7 @@ fn elect(members: usize, votes: usize, keeps_votes: bool, terms: u32, crashes: u
 }
 
 #[test]
-fn a_term_has_two_leaders_exactly_where_two_groups_of_voters_need_not_meet() {
+fn two_leaders_in_a_term_are_possible_only_without_quorum_intersection() {
     // Columns: members, votes needed, whether votes are persisted, terms, crashes, and steps until there are
     // two leaders.
     let cases = [
@@ -131,7 +131,7 @@ fn a_term_has_two_leaders_exactly_where_two_groups_of_voters_need_not_meet() {
 }
 
 #[test]
-fn two_terms_and_a_crash_have_one_leader_each() {
+fn election_safety_holds_for_two_terms_with_a_crash() {
     let (_, found) = elect(3, 2, true, 2, 1);
     assert_eq!(found, None);
 }
@@ -161,7 +161,7 @@ fn leads_in_time(spread: i64, runs: u64) -> u64 {
 }
 
 #[test]
-fn the_more_patience_is_spread_the_more_often_somebody_leads() {
+fn wider_timeout_randomisation_elects_a_leader_more_often() {
     // A separate model of the same rules gave 0, 21, 74, 99.8 and 100 % for increasing spreads, over 4,000
     // runs each.
     for (spread, least, most, runs) in
@@ -305,7 +305,7 @@ fn reads_that_a_majority_confirms_are_never_stale_in_any_order() {
 }
 
 #[test]
-fn quorums_that_overlap_meet_what_has_ended_and_only_telling_keeps_the_order() {
+fn overlapping_quorums_prevent_stale_reads_and_write_back_keeps_them_monotonic() {
     // Columns: write quorum, read quorum, and whether each anomaly is possible: new then old, old after the
     // write completed, and new then old despite write-back to a write quorum.
     let cases = [
@@ -342,7 +342,7 @@ struct ReadAt {
 }
 
 #[test]
-fn a_deposed_leader_answers_as_worked_out_by_hand() {
+fn reads_from_a_deposed_leader_match_the_expected_table() {
     const NO: [bool; 3] = [false; 3];
     let row = |at, reads, is_stale| ReadAt {
         at,
@@ -416,7 +416,7 @@ fn a_deposed_leader_answers_as_worked_out_by_hand() {
 }
 
 #[test]
-fn what_is_claimed_of_every_run_holds_for_a_thousand_seeds() {
+fn store_invariants_hold_for_a_thousand_seeds() {
     for id in ["antarctica", "deposed", "two-questions", "promises"] {
         let scene = scenes::find(id).expect("a scene");
         for seed in 0..1_000 {
@@ -444,7 +444,7 @@ fn what_is_claimed_of_every_run_holds_for_a_thousand_seeds() {
 }
 
 #[test]
-fn a_store_of_ones_own_is_the_ready_one_with_its_numbers() {
+fn custom_quorum_sizes_reproduce_the_preset_stores() {
     for (ready, [writes, reads, told]) in [
         ("own-member", ["one", "one", "one"]),
         ("newest-of-two", ["two", "two", "one"]),

@@ -22,12 +22,12 @@ use crate::players::{finish, gossip, names};
 const CASES: Cases = Cases { binary: "sweeps", test: "swarm", variable: "LIGHTCONE_SWARM", count: 40 };
 
 #[test]
-fn whatever_happens_what_is_true_of_every_run_is_true() {
+fn engine_invariants_hold_for_random_networks_faults_and_actions() {
     CASES.each(|seed| case(seed, &[]));
 }
 
 #[test]
-fn any_two_faults_meet_in_some_case() {
+fn cases_cover_every_pair_of_faults() {
     let all: Vec<Setup> = (0..CASES.count).map(|seed| setup(seed, &mut CASES.draw(seed, "setup"))).collect();
     for (place, one) in faults::ALL.iter().enumerate() {
         for other in &faults::ALL[place + 1..] {
@@ -57,7 +57,7 @@ impl Fault for Leaky {
 static LEAKY: FaultEntry = entry("leaky", |_| Box::new(Leaky));
 
 #[test]
-fn a_canary_is_caught() {
+fn non_deterministic_fault_is_detected() {
     // Not every case can fail, because in some no packet reaches this fault.
     let caught = (0..12).filter(|&seed| catch_unwind(|| case(seed, &[broken(&LEAKY)])).is_err()).count();
     assert!(

@@ -41,7 +41,7 @@ fn burns(model: &Model) -> usize {
 }
 
 #[test]
-fn things_are_absent_until_their_beat() {
+fn elements_are_hidden_until_the_beat_that_introduces_them() {
     let mut model = opened(0, true);
     for (lanes, rows, burned) in [(1, 1, 0), (2, 1, 0), (2, 2, 1)] {
         let stage = staged(&model, SIZE);
@@ -59,7 +59,7 @@ fn things_are_absent_until_their_beat() {
 }
 
 #[test]
-fn a_sentence_has_the_numbers_and_colours_of_its_end() {
+fn beat_text_uses_values_and_colours_from_the_end_of_the_beat() {
     let mut model = opened(0, true);
     send(&mut model, BeatMsg::Go(3));
     let sentence = beats::view(&model).expect("a beat").sentence;
@@ -69,7 +69,7 @@ fn a_sentence_has_the_numbers_and_colours_of_its_end() {
 }
 
 #[test]
-fn the_question_plays_on_from_the_last_beat_and_back_leads_there() {
+fn question_follows_the_last_beat_and_back_returns_to_it() {
     let (mut model, end) = (opened(0, true), TrueTime::ZERO + Duration::millis(2_500));
     send(&mut model, BeatMsg::Go(4));
     wait(&mut model);
@@ -86,7 +86,7 @@ fn the_question_plays_on_from_the_last_beat_and_back_leads_there() {
 }
 
 #[test]
-fn skipping_a_host_or_the_lab_leads_to_the_steps_own_run() {
+fn leaving_the_beats_restores_the_run_of_the_step() {
     let own = opened(0, false);
     assert_eq!(place(&own), (0, None));
     let guide =
@@ -103,7 +103,7 @@ fn skipping_a_host_or_the_lab_leads_to_the_steps_own_run() {
 }
 
 #[test]
-fn a_wrong_design_runs_and_only_the_first_answer_records_it() {
+fn wrong_design_is_simulated_and_recorded_only_as_the_first_answer() {
     let mut model = opened(0, false);
     for (answer, burned, heading) in [(0, 2, "How should"), (1, 1, "Asked twice")] {
         model.update(Msg::Guide(LessonMsg::Choose(answer)));
@@ -121,7 +121,7 @@ fn a_wrong_design_runs_and_only_the_first_answer_records_it() {
 }
 
 #[test]
-fn next_plays_the_right_design_after_a_wrong_one_and_asks_nothing() {
+fn next_plays_the_correct_design_after_a_wrong_answer() {
     let mut model = opened(0, false);
     model.update(Msg::Guide(LessonMsg::Choose(0)));
     model.update(Msg::Guide(LessonMsg::Commit));
@@ -142,7 +142,7 @@ fn next_plays_the_right_design_after_a_wrong_one_and_asks_nothing() {
 }
 
 #[test]
-fn a_lecture_shows_the_right_design_after_the_rooms_wrong_one() {
+fn lecture_mode_shows_the_correct_design_without_awarding_a_point() {
     let mut model = opened(0, false);
     for msg in [LessonMsg::Choose(0), LessonMsg::Commit, LessonMsg::Advance] {
         model.update(Msg::Guide(msg));
@@ -153,7 +153,7 @@ fn a_lecture_shows_the_right_design_after_the_rooms_wrong_one() {
 }
 
 #[test]
-fn a_tap_plays_from_its_message_and_counts_even_if_the_learner_leaves() {
+fn solving_tap_counts_even_if_the_learner_leaves_during_playback() {
     let mut model = opened(1, false);
     let tap = network_msg(&model.present_moment().expect("a goal").solving_actions()[0].act).expect("a tap");
     model.update(tap);
@@ -164,7 +164,7 @@ fn a_tap_plays_from_its_message_and_counts_even_if_the_learner_leaves() {
 }
 
 #[test]
-fn paper_has_a_picture_for_each_beat() {
+fn printed_worksheet_has_a_picture_for_each_beat() {
     let printed = paper::step(&lesson(), 0, Print::Worksheet).expect("a step");
     let has_vega: Vec<bool> = printed.beats.iter().map(|(_, picture)| picture.contains(">Vega<")).collect();
     assert_eq!(has_vega, [false, true, true, true, true]);
@@ -211,7 +211,7 @@ fn a_nodes_name_has_the_colour_of_its_row() {
 }
 
 #[test]
-fn an_answer_runs_its_own_program_and_later_steps_do_not() {
+fn program_change_of_an_answer_does_not_affect_later_steps() {
     let mut model = crate::instruments::asked("d223fa9d/paxos", "adopt");
     let given = model.program().expect("a program").to_owned();
     for (answer, is_broken, marked) in

@@ -19,7 +19,7 @@ fn compiled(name: &str) -> (PathBuf, PathBuf) {
 }
 
 #[test]
-fn the_browser_of_chromium_is_added_to_the_capabilities() {
+fn chromium_variable_sets_the_webdriver_browser_binary() {
     let (folder, script) = compiled("browser");
     let read =
         |path: &str| serde_json::from_str::<Value>(&fs::read_to_string(path).expect("a file")).expect("JSON");
@@ -44,7 +44,7 @@ fn the_browser_of_chromium_is_added_to_the_capabilities() {
 }
 
 #[test]
-fn the_feature_page_says_what_it_needs_and_takes_a_built_page() {
+fn page_feature_reports_missing_prerequisites_and_accepts_a_prebuilt_site() {
     let (folder, script) = compiled("page");
     let run = |target: &str, page: &str| {
         let output = Command::new(&script)

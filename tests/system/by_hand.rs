@@ -30,7 +30,7 @@ fn idle_until(engine: &mut Engine, at: TrueTime) {
 }
 
 #[test]
-fn an_order_by_hand_has_the_events_of_the_scripts_order_and_replays() {
+fn manual_command_matches_a_scripted_command_and_replays() {
     let (mut scripted, mut by_hand) = (thruster("2").start(), thruster("1").start());
     idle_until(&mut by_hand, millis(2_000));
     by_hand.act(&burn(2)).unwrap();
@@ -48,7 +48,7 @@ fn an_order_by_hand_has_the_events_of_the_scripts_order_and_replays() {
 }
 
 #[test]
-fn orders_and_timeouts_take_the_next_turns_without_time_passing() {
+fn manual_commands_and_timeouts_run_next_without_advancing_time() {
     let mut engine = thruster("1").start();
     idle_until(&mut engine, millis(300));
     engine.act(&burn(7)).unwrap();
@@ -64,7 +64,7 @@ fn orders_and_timeouts_take_the_next_turns_without_time_passing() {
 }
 
 #[test]
-fn what_cannot_be_ordered_or_timed_out_is_refused_in_words() {
+fn invalid_commands_and_timeouts_are_rejected_with_a_reason() {
     let mut engine = thruster("1").start();
     assert_eq!(engine.act(&Act::Timeout(G)).unwrap_err(), "G has no timer set.");
     let long = Act::Order { node: G, what: "x".repeat(41), number: 0 };
@@ -76,7 +76,7 @@ fn what_cannot_be_ordered_or_timed_out_is_refused_in_words() {
 }
 
 #[test]
-fn a_message_that_a_chosen_timer_has_overtaken_arrives_late() {
+fn firing_a_timer_first_delays_an_earlier_message() {
     let mut engine = thruster("1").start();
     engine.step().unwrap();
     let message = engine.in_flight()[0].name;

@@ -122,7 +122,7 @@ fn a_card_keeps_its_rows_through_a_run() {
 }
 
 #[test]
-fn going_back_shows_the_cards_of_that_turn() {
+fn seeking_back_restores_the_node_cards_of_that_turn() {
     for scene in scenes::ALL {
         let mut recording = Recording::new(RunSpec::of(scene).setup().into());
         let mut seen = Vec::new();
@@ -140,7 +140,7 @@ fn going_back_shows_the_cards_of_that_turn() {
 }
 
 #[test]
-fn reading_cards_and_chips_leaves_the_run_alone() {
+fn reading_cards_and_chips_does_not_affect_the_run() {
     for scene in scenes::ALL {
         let spec = RunSpec::of(scene);
         let read = watch(&spec, |engine, _| {
@@ -155,7 +155,7 @@ fn reading_cards_and_chips_leaves_the_run_alone() {
 }
 
 #[test]
-fn a_cast_names_nodes_of_its_scene_and_no_two_alike() {
+fn display_names_are_unique_short_and_refer_to_existing_nodes() {
     for entry in CATALOGUE {
         let scene = entry.scene.id;
         assert!(!entry.cast.is_empty(), "{scene} has no cast");
@@ -190,7 +190,7 @@ fn a_clock_shows_the_reading_that_the_trace_records() {
 }
 
 #[test]
-fn a_timer_shows_what_is_left_of_the_engines() {
+fn timer_widget_shows_the_remaining_time() {
     for (scene, id, row, timer) in [
         ("thruster", "G", "timeout", "timeout"),
         ("local-and-remote", "retrier", "timeout", "timeout"),
@@ -212,7 +212,7 @@ fn a_timer_shows_what_is_left_of_the_engines() {
 }
 
 #[test]
-fn a_ttl_drains_from_the_arrival_of_the_record() {
+fn ttl_widget_counts_down_from_the_arrival_of_the_record() {
     let ttl = Duration::secs(5);
     let mut lefts = BTreeSet::new();
     watch(&spec("addresses", &[]), |engine, cards| {
@@ -228,7 +228,7 @@ fn a_ttl_drains_from_the_arrival_of_the_record() {
 }
 
 #[test]
-fn a_count_equals_the_events_since_the_node_started() {
+fn counter_widget_counts_events_since_the_last_restart() {
     for (scene, id, row, kind, word) in [
         ("fallacies", "bank", "charged", EventKind::Local, "charged"),
         ("thruster", "S", "burns", EventKind::Local, "burned"),
@@ -263,7 +263,7 @@ fn a_count_equals_the_events_since_the_node_started() {
 }
 
 #[test]
-fn a_queue_or_a_pool_holds_what_the_memory_does() {
+fn queue_and_pool_widgets_match_the_node_state() {
     for (scene, id, row, field) in [
         ("cascade", "F", "pool", "/under_way"),
         ("cascade", "F", "queue", "/waiting"),
@@ -286,7 +286,7 @@ fn a_queue_or_a_pool_holds_what_the_memory_does() {
 }
 
 #[test]
-fn the_queue_of_a_paused_or_busy_node_is_its_inbox() {
+fn queue_widget_of_a_paused_or_busy_node_shows_its_inbox() {
     let paused = spec("telemetry", &[("telemetry.cause", "pause")]);
     for (spec, id) in [(spec("herd", &[]), "S"), (spec("six-worlds", &[]), "T7"), (paused, "S23")] {
         let mut most = 0;

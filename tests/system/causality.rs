@@ -21,7 +21,7 @@ const CASES: Cases =
     Cases { binary: "system", test: "causality", variable: "LIGHTCONE_CAUSALITY", count: 30 };
 
 #[test]
-fn the_index_clocks_cuts_shapes_and_messages_are_what_their_definitions_say() {
+fn causal_analyses_match_their_brute_force_definitions() {
     CASES.each(|seed| {
         let run = Run::of(seed);
         let walk = Walk::of(run.trace());
@@ -34,19 +34,19 @@ fn the_index_clocks_cuts_shapes_and_messages_are_what_their_definitions_say() {
 }
 
 #[test]
-fn the_index_of_a_large_run_says_what_whole_vectors_say() {
+fn causality_index_of_a_large_run_matches_full_vector_clocks() {
     graph::hold_large();
 }
 
 #[test]
-fn runs_are_compared_as_by_a_look_at_every_pair() {
+fn run_comparison_matches_a_brute_force_comparison() {
     let found = (0..CASES.count).map(|seed| compare::hold(&Run::of(seed)));
     let sums = found.fold([0; 3], |sums, found| [0, 1, 2].map(|at| sums[at] + found[at]));
     assert!(sums.iter().all(|count| *count > 100), "{sums:?} are the same, alike and in one run alone");
 }
 
 #[test]
-fn the_cases_are_worth_trying_and_catch_broken_clocks() {
+fn random_cases_are_varied_and_detect_buggy_clocks() {
     // Without enough variety in the cases, the other tests would pass vacuously.
     let all: Vec<Run> = (0..CASES.count).map(Run::of).collect();
     runs::assert_variety(&all);

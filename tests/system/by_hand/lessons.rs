@@ -47,7 +47,7 @@ fn press(model: &mut Model, node: u16, text: &str) {
 }
 
 #[test]
-fn timed_acts_take_place_at_their_instants_in_any_written_order() {
+fn timed_acts_run_in_time_order_regardless_of_source_order() {
     let trace =
         run("at 1.013 s crash S2; at 0.777 s write 3 at S1; at 100 ms timeout S1; at 1.5s restart S2")
             .unwrap();
@@ -60,20 +60,20 @@ fn timed_acts_take_place_at_their_instants_in_any_written_order() {
 }
 
 #[test]
-fn a_run_up_to_an_instant_has_the_acts_of_that_instant() {
+fn run_includes_acts_at_its_end_time() {
     let trace = run("at 2 s crash S2; at 2 s timeout S1").unwrap();
     assert_eq!((trace.now(), trace.messages(), trace.spans().count()), (millis(2_000), 2, 1));
 }
 
 #[test]
-fn drops_mix_with_timed_acts() {
+fn message_drops_can_be_combined_with_timed_acts() {
     let drops = "drop 1st send \"RequestVote 1\" at S1; drop 2nd send \"RequestVote 1\" at S1";
     let trace = run(&format!("at 0.1 s timeout S1; at 1 s timeout S1; {drops}")).unwrap();
     assert_eq!((find(&trace, "leads 1"), find(&trace, "leads 2")), (vec![], vec![(millis(1_040), 0)]));
 }
 
 #[test]
-fn a_wrong_act_is_refused_with_its_line_and_the_way_out() {
+fn invalid_act_is_reported_with_its_line_and_a_hint() {
     for (set, why) in [
         ("at 1 s explode", "is no act; write `at 1 s` and then"),
         ("at 1 s crash at S1", "is no act"),
@@ -90,7 +90,7 @@ fn a_wrong_act_is_refused_with_its_line_and_the_way_out() {
 }
 
 #[test]
-fn every_change_of_links_cuts_exactly_the_directions_that_it_names() {
+fn link_changes_affect_only_the_specified_directions() {
     let spec = RunSpec::of(scenes::find("raft").unwrap());
     let mut engine = spec.with_dials(&[("raft.nodes", "5"), ("raft.clients", "none")]).unwrap().start();
     let (mut cut, mut state, mut partitions) = ([[false; 5]; 5], 1_u64, 0);
@@ -118,7 +118,7 @@ fn every_change_of_links_cuts_exactly_the_directions_that_it_names() {
 }
 
 #[test]
-fn two_one_way_cuts_of_a_link_both_stay_however_close_they_are() {
+fn opposite_one_way_cuts_both_persist_at_any_interval() {
     for (first, second) in [("R1 to C", "C to R1"), ("C to R1", "R1 to C"), ("R1 to C", "R1 from C")] {
         for at in ["1 s", "1.1 s", "2 s"] {
             let sets = format!("set: at 1 s cut {first}; at {at} cut {second}; at {at} cut R3 to D");
@@ -158,7 +158,7 @@ fn a_goal_is_solved_with_the_buttons_at_the_learners_own_pace() {
 }
 
 #[test]
-fn the_linter_knows_what_the_hand_controls_can_do() {
+fn linter_flags_solutions_that_manual_controls_cannot_perform() {
     let lint = |lines: String| lesson_file::lint("t.md", &text(&format!("{GOAL}\n{lines}"))).to_string();
     let all = "by hand: write, timeout, cut";
     assert!(lint(format!("{SOLUTION}\n{all}")).contains("no problems"));
@@ -174,7 +174,7 @@ fn the_linter_knows_what_the_hand_controls_can_do() {
 }
 
 #[test]
-fn a_dial_keeps_the_timed_acts_that_lie_ahead() {
+fn changing_a_dial_preserves_future_timed_acts() {
     let mut model = open("t.md", &text("set: at 0.1 s timeout S1; at 1.013 s crash S2\nuntil: 0.5 s"));
     watch(&mut model);
     model.update(Msg::Dial("raft.no-op".to_owned(), 1));
@@ -185,7 +185,7 @@ fn a_dial_keeps_the_timed_acts_that_lie_ahead() {
 }
 
 #[test]
-fn the_free_cluster_takes_acts_while_it_plays_and_keeps_no_progress() {
+fn free_play_cluster_accepts_live_actions_and_saves_no_progress() {
     let mut model = open("cluster.md", CLUSTER_LESSON);
     assert!(model.is_moving());
     for _ in 0..30 {
@@ -211,7 +211,7 @@ fn the_free_cluster_takes_acts_while_it_plays_and_keeps_no_progress() {
 }
 
 #[test]
-fn other_starting_logs_begin_the_cluster_anew_and_a_bug_keeps_its_acts() {
+fn changing_initial_logs_resets_the_cluster_but_changing_the_bug_does_not() {
     let mut model = open("cluster.md", CLUSTER_LESSON);
     let mut choose = |dial: &str, choice: &str| {
         press(&mut model, 0, "Write");
