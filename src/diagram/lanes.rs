@@ -1,4 +1,5 @@
-//! The lanes, arrows and cones that `lettered`, `exchange`, `board` and `timetable` share. *Along* is the direction of time, *across* the other.
+//! The lanes, arrows and causal cones shared by `lettered`, `exchange`, `board` and `timetable`. *Along*
+//! means in the direction of time, and *across* means perpendicular to it.
 
 use crate::draw::head;
 use crate::overlays::cones;
@@ -7,16 +8,16 @@ use crate::theme::{Colour, Tone};
 
 pub(crate) const LANE: Style = Style::line(Tone::Lane, 2.5);
 
-/// Evenly spaced lanes, in pixels.
+/// The geometry of a set of evenly spaced lanes, in pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Lanes {
     /// Whether time runs down.
     pub(crate) is_upright: bool,
     pub(crate) count: usize,
-    /// Where the first one lies, across.
+    /// The position of the first lane, measured perpendicular to the time axis.
     pub(crate) first: f64,
     pub(crate) gap: f64,
-    /// The picture's extent across.
+    /// The picture's size perpendicular to the time axis.
     pub(crate) breadth: f64,
 }
 
@@ -25,7 +26,7 @@ impl Lanes {
         self.first + self.gap * lane as f64
     }
 
-    /// The point on the screen.
+    /// Converts coordinates along and across the time axis to a screen point.
     pub(crate) fn at(self, along: f64, across: f64) -> Point {
         if self.is_upright { Point::new(across, along) } else { Point::new(along, across) }
     }
@@ -34,29 +35,32 @@ impl Lanes {
         self.at(along, self.across(lane))
     }
 
-    /// From the screen's x and y to along and across, or back.
+    /// Converts a point from screen coordinates to coordinates along and across the time axis, or back.
     pub(crate) fn turn(self, point: Point) -> Point {
         self.at(point.x, point.y)
     }
 
-    /// An empty drawing of a length.
+    /// Creates an empty drawing that is `length` pixels long on the time axis.
     pub(crate) fn drawing(self, length: f64, title: &str) -> Drawing {
         let Point { x: width, y: height } = self.at(length, self.breadth);
         Drawing { width, height, title: title.to_owned(), ..Drawing::default() }
     }
 
-    /// A stretch of a lane.
+    /// Draws a lane's line between two positions on the time axis.
     pub(crate) fn line(self, lane: usize, (from, to): (f64, f64)) -> Figure {
         Figure::new("lane", "", Tone::Lane).with(Shape::Line(self.on(lane, from), self.on(lane, to)), LANE)
     }
 
-    /// The same with an arrowhead.
+    /// Draws a lane's line with an arrowhead at its end.
     pub(crate) fn axis(self, lane: usize, (from, to): (f64, f64)) -> Figure {
         let tip = head(self.on(lane, from), self.on(lane, to + 6.0), 11.0);
         self.line(lane, (from, to)).with(tip, Style::fill(Tone::Lane))
     }
 
-    /// The past or the future of `apex` on lanes that run from `start` to `end`. Each of its events is a lane and a place along it.
+    /// Draws the causal past or future of the event at `apex`, depending on `tone`.
+    ///
+    /// `ends` holds the start and end of the lanes. `events` holds the lane index and time-axis position of
+    /// each event in the cone.
     pub(crate) fn cone(
         self,
         tone: Tone,
@@ -69,7 +73,8 @@ impl Lanes {
         })
     }
 
-    /// The same with another outline. That gets a point for each lane, whose x is the depth: the distance from the cone's wide end.
+    /// Draws a causal cone with a custom outline. `outline` receives one point per lane, whose x is the
+    /// distance from the cone's wide end.
     pub(crate) fn outlined_cone(
         self,
         tone: Tone,
@@ -95,24 +100,25 @@ impl Lanes {
     }
 }
 
-/// The point so many pixels before the end of a course, which is an arrow's tail, bend and end.
+/// Returns the point `pixels` before the end of an arrow, which is given as its tail, bend and end points.
 pub(crate) fn before_end([_, bend, end]: [Point; 3], pixels: f64) -> Point {
     end.toward(bend, (pixels / end.distance(bend).max(1.0)).min(0.99))
 }
 
-/// The line and the head of an arrow. The head is `size` pixels long, and stays `reach` pixels short of the end.
+/// Returns the shaft and head of an arrow. The head is `size` pixels long and stops `reach` pixels before the
+/// end point.
 pub(crate) fn arrow(course: [Point; 3], reach: f64, size: f64, line: Style) -> [(Shape, Style); 2] {
     let points = vec![course[0], course[1], before_end(course, reach + 0.8 * size)];
     let fill = Style::fill(line.stroke.unwrap_or(Tone::Ink)).faint(line.opacity);
     [(Shape::Path { points, closed: false }, line), (head(course[1], before_end(course, reach), size), fill)]
 }
 
-/// The cross of a lost message.
+/// Returns the two strokes of the cross that marks a lost message.
 pub(crate) fn cross(at: Point, reach: f64, ink: Style) -> [(Shape, Style); 2] {
     [reach, -reach].map(|rise| (Shape::Line(at.moved(-reach, -rise), at.moved(reach, rise)), ink.round()))
 }
 
-/// The same on a red disc.
+/// Draws the marker for a lost message: a cross on a red disc.
 pub(crate) fn loss(at: Point) -> Figure {
     let mut figure =
         Figure::new("loss", "", Tone::Lost).with(Shape::Circle { at, radius: 10.0 }, Style::fill(Tone::Lost));

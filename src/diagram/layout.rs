@@ -1,7 +1,8 @@
-//! From a view to a picture: what is in the window, where it stands, and what is too much to show one by one.
+//! Lays out a space-time diagram for a view: decides what is visible, where it goes, and what must be
+//! aggregated.
 //!
-//! Costs follow what is visible: lanes are searched for the window's edges, messages come from the index, and
-//! where there is too much, it is counted without being visited.
+//! The cost is proportional to what is visible. Lanes are searched for the window's edges, messages come from
+//! the index, and items that are too numerous to draw are counted without being visited.
 
 mod badges;
 mod cards;
@@ -43,34 +44,37 @@ use crate::theme::Tone;
 use crate::view::{Selection, View, ViewAs};
 use crate::{overlays, words};
 
-/// How many events are drawn one by one; beyond, those of crowded lanes stand in blocks.
+/// Maximum number of events drawn individually. Above this, the events of crowded lanes are merged into
+/// blocks.
 pub(crate) const MAX_EVENTS: usize = 1_200;
-/// How many blocks all lanes may have together.
+/// Maximum number of aggregated event blocks across all lanes.
 pub(crate) const MAX_BLOCKS: usize = 1_200;
-/// How many messages are drawn; beyond, every second, fourth, eighth … one is.
+/// Maximum number of messages drawn. Above this, only one in 2, 4, 8 and so on is drawn.
 pub(crate) const MAX_ARROWS: usize = 700;
-/// How many losses are drawn one by one; beyond, they stand in clusters.
+/// Maximum number of lost messages drawn individually. Above this, they are merged into clusters.
 pub(crate) const MAX_LOSSES: usize = 160;
-/// How many clusters there may be.
+/// Maximum number of aggregate markers, such as clusters of lost messages, across all lanes.
 pub(crate) const MAX_CLUSTERS: usize = 400;
-/// With more messages than this in the window, none has a chip that says more than its label, and there is no ghost.
+/// Maximum number of visible messages for full detail. Above this, messages show only their plain labels, and
+/// the previous run is not drawn in the background.
 const MAX_DETAILED: usize = 300;
-/// How many texts there may be; a canvas takes as long for each as for many lines.
+/// Maximum number of labels in a picture. A canvas takes as long to draw one text as to draw many lines.
 pub(crate) const MAX_TEXTS: usize = 240;
 
-/// The space-time diagram of a run, for a view.
+/// Lays out the space-time diagram of a run for a view.
 ///
-/// The index must have followed the trace along the view's [drawn axis](View::drawn_axis).
+/// The source's index must be up to date with the trace for the view's [drawn axis](View::drawn_axis).
 pub fn space_time(source: &Source<'_>, view: &View) -> Picture {
     stage(source, view, &Staging::default()).picture
 }
 
-/// The same diagram with the nodes' cards, the chips that programs give their messages, and stretched time.
+/// Lays out a space-time diagram with the extras in `staging`: node cards, program-defined message labels and
+/// a non-linear time scale.
 pub fn stage(source: &Source<'_>, view: &View, staging: &Staging<'_>) -> Stage {
     laid(source, view, staging, &[], false)
 }
 
-/// The same with the places that labels are to keep.
+/// Lays out the diagram, keeping labels at their previous positions in `held` where possible.
 fn laid(source: &Source<'_>, view: &View, staging: &Staging<'_>, held: &[Seat], is_moving: bool) -> Stage {
     let mut sheet = Sheet { held, is_moving, ..Sheet::new(source, view, staging) };
     sheet.lay_lanes();
@@ -89,8 +93,8 @@ fn laid(source: &Source<'_>, view: &View, staging: &Staging<'_>, held: &[Seat], 
     sheet.lay_faces();
     sheet.lay_foot();
     overlays::fault_signs::lay(&mut sheet);
-    // Earlier labels keep their room from later ones: the point of the picture, what is named or under way, in a lesson on
-    // clocks the stamps, and what is lit.
+    // Labels placed earlier take space from later ones. The order is: verdicts, named or in-flight items,
+    // timestamps (in a lesson on clocks), and then highlighted items.
     let (callouts, mut shown): (Vec<_>, Vec<_>) =
         overlays::ALL.iter().filter(|overlay| view.shows(overlay.id)).partition(|it| it.id == "verdicts");
     callouts.into_iter().for_each(|overlay: &overlays::Overlay| (overlay.draw)(&mut sheet));
@@ -112,9 +116,9 @@ fn laid(source: &Source<'_>, view: &View, staging: &Staging<'_>, held: &[Seat], 
     sheet.finish()
 }
 
-/// The messages of the former run, on the same stretch of the axis and the same lanes.
+/// Lays out the messages of the previous run on the same axis range and lanes as the current picture.
 fn ghost(former: &Source<'_>, present: &Sheet<'_>) -> Option<Picture> {
-    // With other nodes its lanes would lie elsewhere.
+    // With a different set of nodes, the previous run's lanes would not line up.
     let is_alike = !present.view.lanes.is_empty() || former.trace.nodes() <= present.source.trace.nodes();
     if !is_alike || present.picture.arrows.len() > MAX_DETAILED {
         return None;
@@ -136,7 +140,7 @@ fn ghost(former: &Source<'_>, present: &Sheet<'_>) -> Option<Picture> {
     sheet.lay_lanes();
     sheet.lay_messages();
     overlays::lost::lay_arrows(&mut sheet);
-    // The former path of a message that is now lost would read as its arrival.
+    // If a message is now lost, its previous path would look as if it had arrived.
     let lost = present.picture.arrows.iter().filter(|arrow| arrow.kind == ArrowKind::Lost);
     let lost: Vec<_> =
         lost.map(|arrow| present.source.trace.message_ref(arrow.message, arrow.copy)).collect();
@@ -145,52 +149,52 @@ fn ghost(former: &Source<'_>, present: &Sheet<'_>) -> Option<Picture> {
     Some(picture)
 }
 
-/// A lane that is in sight.
+/// A visible lane and its position.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Row {
     pub(crate) node: NodeId,
     pub(crate) y: f64,
-    /// Away from the other lanes: −1 is up, 1 is down.
+    /// The direction away from the other lanes: −1 for up, 1 for down.
     pub(crate) outward: f64,
 }
 
-/// A picture while it is being laid out.
+/// The working state of a space-time diagram during layout.
 pub(crate) struct Sheet<'a> {
     pub(crate) source: &'a Source<'a>,
     pub(crate) view: &'a View,
     pub(crate) staging: &'a Staging<'a>,
     pub(crate) frame: Frame,
-    /// The size of every card, if there are cards.
+    /// The size of the node cards at the end of the lanes, if there are any.
     card_size: Option<Size>,
-    /// The size and the top of cards that stand below the lanes instead.
+    /// The size and top edge of the node cards, if they are docked in a row below the lanes.
     dock: Option<(Size, f64)>,
-    /// Where the cards begin along the axis; without cards, the end of the picture.
+    /// The x coordinate at which the cards begin, or the picture's right edge if there are none.
     pub(crate) cards_begin: f64,
     cards: Vec<PlacedCard>,
     pub(crate) details: Details,
-    /// The marks, lane by lane and from left to right.
+    /// The event markers, ordered by lane and then from left to right.
     pub(crate) spots: Vec<Spot>,
-    /// What messages carry, where their programs say so.
+    /// The content labels that programs provide for their messages.
     pub(crate) items: BTreeMap<MessageId, Item>,
-    /// The place of each lit message in the spotlight's order.
+    /// The priority of each highlighted message, as its index in the spotlight's list.
     pub(crate) ranks: BTreeMap<MessageId, usize>,
-    /// The arrows, by their index, that a chip stands for.
+    /// The indices of the arrows that already have a chip (message label).
     pub(crate) chipped: BTreeSet<usize>,
-    /// The lanes in sight, from the top.
+    /// The visible lanes, from top to bottom.
     pub(crate) rows: Vec<Row>,
-    /// How far down each node's lane is, scrolled out of sight or not; `None` where it is not shown at all.
+    /// The y coordinate of each node's lane, even if it is scrolled out of view. `None` for a hidden node.
     y: Vec<Option<f64>>,
     sight: Sightline,
     reach: Option<Reach>,
-    /// How far from their lane events stand that would cover another.
+    /// The offsets from their lanes of the events that were moved to avoid covering another.
     lifts: BTreeMap<EventId, f64>,
     field: Field,
-    /// Where labels stood in the last picture, and whether the run plays.
+    /// The label positions from the previous picture. `is_moving` is set while the run is playing.
     held: &'a [Seat],
     pub(crate) is_moving: bool,
-    /// The stamps that are written, each with its event.
+    /// The timestamps that are displayed, each with its event.
     pub(crate) stamped: Vec<(EventId, String)>,
-    /// The lost messages that are drawn, each as the index of its arrow, the reason and its tone.
+    /// The displayed lost messages, as `(arrow index, reason, colour)`.
     pub(crate) lost: Vec<(usize, String, Tone)>,
     pub(crate) picture: Picture,
 }
@@ -271,64 +275,65 @@ impl<'a> Sheet<'a> {
         sheet
     }
 
-    /// How far down a node's lane is, if it is shown.
+    /// Returns the y coordinate of a node's lane, or `None` if the node is hidden.
     pub(crate) fn y(&self, node: NodeId) -> Option<f64> {
         self.y[node.index()]
     }
 
-    /// Where an event stands from left to right.
+    /// Returns the x coordinate of an event.
     pub(crate) fn x(&self, event: EventId) -> f64 {
         self.frame.x(self.source.index.place(self.source.trace, event))
     }
 
-    /// Where an event stands, if its lane is shown.
+    /// Returns the position of an event's marker, or `None` if its node is hidden.
     pub(crate) fn point(&self, event: EventId) -> Option<Point> {
         let y = self.y(self.source.trace.node(event))?;
         Some(Point::new(self.x(event), y + self.lifts.get(&event).copied().unwrap_or(0.0)))
     }
 
-    /// Whether the observer knows of an event.
+    /// Returns whether the current observer knows about `event`.
     pub(crate) fn sees(&self, event: EventId) -> bool {
         self.sight.sees(self.source.trace, event)
     }
 
-    /// Whether it is the observer outside who looks.
+    /// Returns whether the run is shown from outside rather than from one node's point of view.
     pub(crate) fn is_outside(&self) -> bool {
         self.view.view_as == ViewAs::Outside
     }
 
-    /// How many of a lane's first events the observer knows of.
+    /// Returns the length of the prefix of a node's events that the current observer knows about.
     pub(crate) fn limit(&self, node: NodeId) -> usize {
         self.sight.limit(node)
     }
 
-    /// How an event stands to the selected one, if one is.
+    /// Returns the causal relation of `event` to the selected event, or `None` if no event is selected.
     pub(crate) fn relation(&self, event: EventId) -> Option<Relation> {
         self.reach.as_ref().map(|reach| reach.relation(self.source.trace, event))
     }
 
-    /// The past and future of the selected event.
+    /// Returns the causal past and future of the selected event, if there is one.
     pub(crate) fn reach(&self) -> Option<&Reach> {
         self.reach.as_ref()
     }
 
-    /// The words of `name`, unless the picture is not to speak.
+    /// Computes an accessible name with `name`, or returns an empty string if the view needs no accessible
+    /// names.
     pub(crate) fn speak(&self, name: impl FnOnce() -> String) -> String {
         if self.view.speaks { name() } else { String::new() }
     }
 
-    /// The name of a message in speech.
+    /// Returns a message's accessible name, followed by the description `what`.
     pub(crate) fn message_name(&self, message: MessageId, what: &str) -> String {
         self.speak(|| format!("{}; {what}", words::message(self.source.trace, message)))
     }
 
-    /// Puts a text at the first of these places where it covers no other and stays inside; says whether there
-    /// was one.
+    /// Adds a label at the first candidate position that is free and inside the picture. Returns whether
+    /// there was one.
     pub(crate) fn write(&mut self, text: &str, font: Font, tone: Tone, places: &[(Point, Anchor)]) -> bool {
         self.write_on_screen(text, font, tone, &self.turned(places))
     }
 
-    /// Places that were chosen for an axis to the right, on the screen.
+    /// Converts candidate label positions from horizontal layout coordinates to screen coordinates.
     pub(crate) fn turned(&self, places: &[(Point, Anchor)]) -> Vec<(Point, Anchor)> {
         let turned = |&(at, anchor): &(Point, Anchor)| {
             if self.frame.is_vertical { self.beside_lane(at, anchor) } else { (at, anchor) }
@@ -336,7 +341,8 @@ impl<'a> Sheet<'a> {
         places.iter().map(turned).collect()
     }
 
-    /// The same for places that are those of the screen already.
+    /// Adds a label at the first free candidate position, given in screen coordinates. Returns whether there
+    /// was one.
     pub(crate) fn write_on_screen(
         &mut self,
         text: &str,
@@ -354,18 +360,18 @@ impl<'a> Sheet<'a> {
         true
     }
 
-    /// The row of a node, if its lane is in sight.
+    /// Returns a node's lane, or `None` if it is not visible.
     pub(crate) fn row(&self, node: NodeId) -> Option<Row> {
         self.rows.iter().find(|row| row.node == node).copied()
     }
 
-    /// Keeps texts off a mark.
+    /// Reserves the area within `reach` pixels of a marker, so that labels avoid it.
     pub(crate) fn block(&mut self, at: Point, reach: f64) {
         self.field.block(self.frame.turned(at), reach);
     }
 
-    /// Where a text stands on the screen whose place was chosen for an axis to the right, where it runs down:
-    /// what was below a lane is to the right of it, and what was above to the left.
+    /// Converts a label position from the horizontal layout to the vertical one. A label below a lane moves
+    /// to its right, and one above moves to its left.
     fn beside_lane(&self, at: Point, anchor: Anchor) -> (Point, Anchor) {
         let distance = |row: &Row| (row.y - at.y).abs();
         let nearest = self.rows.iter().min_by(|a, b| distance(a).total_cmp(&distance(b)));
@@ -458,7 +464,7 @@ fn describe(sheet: &Sheet<'_>) -> String {
     text
 }
 
-/// The word for so many.
+/// Returns `one` if `count` is 1, and `many` otherwise.
 pub(crate) fn plural<'a>(count: usize, one: &'a str, many: &'a str) -> &'a str {
     if count == 1 { one } else { many }
 }

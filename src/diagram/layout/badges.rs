@@ -1,4 +1,5 @@
-//! Places the badges that say what a tap on a message does: each on its chip, or else on its arrow.
+//! Positions the badges that show what tapping a message does. A badge goes on the message's chip, or else on
+//! its arrow.
 
 use super::{Need, Sheet, Text, Tie};
 use crate::hit::Hit;
@@ -9,7 +10,7 @@ use crate::shape::{Font, Point};
 use crate::theme::Tone;
 
 impl Sheet<'_> {
-    /// The sign of an arrow's badge, if it has one.
+    /// Returns the symbol of an arrow's tap badge, if it has one.
     pub(crate) fn sign_of(&self, arrow: &Arrow) -> Option<&'static str> {
         let is_lost_copy = arrow.copy > 0 && arrow.kind == ArrowKind::Lost;
         self.staging.badges.get(&arrow.message).copied().filter(|_| arrow.is_whole() && !is_lost_copy)
@@ -20,7 +21,7 @@ impl Sheet<'_> {
         self.details.badges.push((owner, sign, at));
     }
 
-    /// The badges of the arrows without a chip.
+    /// Positions the tap badges of the arrows that have no chip.
     pub(crate) fn lay_bare_badges(&mut self) {
         for place in 0..self.picture.arrows.len() {
             let arrow = &self.picture.arrows[place];
@@ -30,7 +31,7 @@ impl Sheet<'_> {
             let (size, feet) = ((BADGE, BADGE), self.feet_on(place));
             let tie = Tie { owner: Some(owner), arrows: &[owner], feet: &feet, need: Need::Named };
             let seat = self.seat(Text(sign, Font::Small, Tone::Ink), size, &along(self, place, size), tie);
-            // A strip without a ruler is closed to labels.
+            // A strip without a ruler has no free label positions, so fall back to the arrow itself.
             self.set_badge(owner, sign, seat.unwrap_or(self.frame.turned(feet[0])));
         }
     }

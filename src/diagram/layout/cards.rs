@@ -1,4 +1,5 @@
-//! Places the cards just ahead of the present, and the flames above the marks at which their count rose.
+//! Positions the node cards just after the current time, and a flame icon at each event that increased a
+//! card's flame count.
 
 use super::Sheet;
 use super::measure::{BEFORE_CARDS, question_room};
@@ -7,11 +8,11 @@ use crate::stage::PlacedCard;
 use crate::stage::card::Size;
 use crate::view::{Axis, ViewAs};
 
-/// How far a flame stands from its mark, in pixels.
+/// Distance between a flame icon and its event marker, in pixels.
 pub(crate) const FLAME: f64 = 27.0;
 
 impl Sheet<'_> {
-    /// Where the present stands, if it is the same for all lanes that can be seen.
+    /// Returns the x coordinate of the current time, if it is the same for all visible lanes.
     pub(crate) fn present(&self) -> Option<f64> {
         let trace = self.source.trace;
         let now = self.view.present(trace.now());
@@ -22,8 +23,10 @@ impl Sheet<'_> {
         }
     }
 
-    /// Where cards begin along the axis. Those of a log stand at its end, since it has no present, and so do those
-    /// that would cover a fuse or a mark.
+    /// Returns the x coordinate at which the node cards begin, normally just after the current time.
+    ///
+    /// The cards go at the end of the axis for an imported log, which has no current time, and if they would
+    /// cover a timeout indicator or marker.
     pub(super) fn begin_of_cards(&self) -> f64 {
         let room = question_room(self.staging);
         if room > 0.0 {
@@ -34,7 +37,7 @@ impl Sheet<'_> {
         present.map_or(self.frame.right, |x| x.clamp(self.frame.left, self.frame.right)) + BEFORE_CARDS
     }
 
-    /// The top of the cards that stand below the lanes; infinite if there are none.
+    /// Returns the top edge of the cards docked below the lanes, or infinity if there are none.
     pub(crate) fn floor(&self) -> f64 {
         self.dock.map_or(f64::INFINITY, |(_, top)| top)
     }

@@ -1,7 +1,7 @@
-//! Runs of events that concern no other node, drawn as one block each where the view asks for it.
+//! Collapses each sequence of purely local events into one block, if the view asks for it.
 //!
-//! A run ends at every send and receive, at what is rare (crashes, pauses, clock steps), at decisions, and at what
-//! is selected, so that none of these is ever hidden. Must not know messages.
+//! A sequence ends at every send, receive, decision, rare event (crash, pause, clock step) and selected
+//! event, so that none of these is ever hidden. Must not depend on messages.
 
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::EventKind;
@@ -10,12 +10,12 @@ use lightcone_words::say;
 use super::Sheet;
 use super::events::Stretch;
 
-/// How far a block reaches beyond its first and its last event, in pixels.
+/// Distance by which a block extends past its first and last events, in pixels.
 const BESIDE: f64 = 5.0;
 
 impl Sheet<'_> {
-    /// Lays out the blocks of a stretch of a lane, and gives the places of the events that are drawn by
-    /// themselves: all, unless the view asks for blocks.
+    /// Collapses sequences of local events in a range of a lane into blocks, if the view asks for it. Returns
+    /// the indices of the events that remain to be drawn individually.
     pub(super) fn lay_collapsed(&mut self, stretch: &Stretch) -> Vec<usize> {
         if !self.view.look.collapses_local {
             return (stretch.first..stretch.last).collect();

@@ -1,7 +1,8 @@
-//! Events on their lanes: one by one, or in blocks that say how many they are.
+//! Lays out the events on their lanes, individually or aggregated into blocks.
 //!
-//! A lane keeps its single marks while it has no more events in the window than it may have blocks. What is
-//! rare (crashes, pauses, clock steps) and what is selected never goes into a block. Must not know messages.
+//! A lane keeps individual markers as long as it has no more visible events than it could have blocks. Rare
+//! events (crashes, pauses, clock steps) and selected events are never aggregated. Must not depend on
+//! messages.
 
 use lightcone_engine::base::{Duration, EventId, NodeId, Sort};
 use lightcone_words::say;
@@ -11,10 +12,10 @@ use crate::picture::{Block, BlockForm};
 use crate::shape::Point;
 use crate::theme::Tone;
 
-/// Blocks are at least this wide, in pixels.
+/// Minimum width of a block of aggregated events, in pixels.
 const MIN_BLOCK: f64 = 8.0;
 
-/// A stretch of a lane's events that is in the window.
+/// The index range `first..last` of a lane's events that lie in the visible window.
 pub(super) struct Stretch {
     pub(super) row: Row,
     pub(super) first: usize,
@@ -48,12 +49,14 @@ impl Sheet<'_> {
         for (row, events) in self.rows.clone().into_iter().zip(singles) {
             self.lay_marks(row, events);
         }
-        // In the order of causes, which is how they are read out.
+        // Sort into causal order, in which screen readers announce the events.
         self.picture.dots.order_by_key(|dot| dot.event);
     }
 
-    /// How long a piece of the axis is, so that all lanes in sight have at most `most` pieces and none is
-    /// narrower than `least` pixels: a power of two, so that pieces stay the same while one pans.
+    /// Returns the bucket length for aggregating events, in axis units, given a maximum bucket count across
+    /// all visible lanes and a minimum width in pixels.
+    ///
+    /// The length is a power of two, so that the buckets stay the same during panning.
     fn bucket(&self, most: usize, least: f64) -> f64 {
         let (width, length) =
             (self.frame.right - self.frame.left, self.frame.folds.length(self.frame.window));
@@ -66,8 +69,8 @@ impl Sheet<'_> {
         bucket
     }
 
-    /// How many of these marks, each on a lane at a value of the axis, fall on each piece of each lane in sight,
-    /// and where the middle of the piece stands; pieces without any are left out.
+    /// Groups `(node, axis value)` pairs into buckets on each visible lane. Returns the lane, centre x
+    /// coordinate and count of each non-empty bucket.
     pub(crate) fn pieces(&self, marks: &[(NodeId, f64)]) -> Vec<(Row, f64, u32)> {
         let (bucket, window, folds) = (self.bucket(MAX_CLUSTERS, 24.0), self.frame.window, self.frame.folds);
         let first = libm::floor(folds.folded(window.from) / bucket);
@@ -91,7 +94,8 @@ impl Sheet<'_> {
         found.map(place).collect()
     }
 
-    /// Lays out the blocks of a crowded lane, and gives the places of what stands alone.
+    /// Aggregates the events of a crowded lane into blocks. Returns the indices of the events that remain to
+    /// be drawn individually.
     fn lay_blocks(&mut self, stretch: &Stretch, bucket: f64) -> Vec<usize> {
         let (trace, index) = (self.source.trace, self.source.index);
         let events = index.lane(trace, stretch.row.node);
@@ -125,7 +129,7 @@ impl Sheet<'_> {
         single
     }
 
-    /// The places in a lane of the events that somebody has chosen.
+    /// Returns the lane indices of a node's events that are selected, focused or named by the view.
     pub(super) fn chosen(&self, node: NodeId) -> impl Iterator<Item = usize> + use<> {
         let trace = self.source.trace;
         let chosen = [self.view.selected_event(), self.view.second, self.view.focus];
@@ -155,7 +159,7 @@ impl Sheet<'_> {
         let tone = if start == end { reach::tone(start) } else { Tone::Concurrent };
         let left = self.frame.x(from).max(self.frame.left);
         let width = self.frame.x(to).min(self.frame.right) - left - 1.0;
-        // Each doubling is a step higher, so that ten and ten thousand both can be seen.
+        // The height is logarithmic, so that blocks of ten and of ten thousand events are both legible.
         let steps = f64::from(usize::BITS - events.leading_zeros());
         let half = (3.0 + steps * 1.2).min(self.frame.half_band() * 0.9);
         let at = Point::new(left, row.y - half);
@@ -186,8 +190,10 @@ impl Sheet<'_> {
     }
 }
 
-/// How many of the first entries pass a test that fails for all behind them. It looks further and further
-/// ahead, since the end is near in most cases and a long lane does not fit any cache.
+/// Returns the length of the prefix of `all` that satisfies `passes`, which must fail for all later entries.
+///
+/// Uses exponential search, because the prefix is usually short and a long lane does not fit in the CPU
+/// cache.
 fn run_length(all: &[u32], passes: impl Fn(&u32) -> bool) -> usize {
     let mut step = 1;
     while step < all.len() && passes(&all[step]) {

@@ -1,4 +1,5 @@
-//! Marks the lanes of traitors, and puts the mask of its face on each lit arrow that leaves one.
+//! Marks the lanes of traitors. Each highlighted arrow from a traitor gets the mask icon of the program
+//! instance that sent it.
 
 use lightcone_engine::base::{NodeId, Sort};
 
@@ -6,12 +7,14 @@ use super::Sheet;
 use crate::shape::Point;
 use crate::stage::faces;
 
-/// The height of a mask on an arrow, and how far from the send it stands unless another is in its way, in pixels.
+/// Height of a traitor's mask icon on an arrow, in pixels. `FROM_SEND` is its preferred distance from the
+/// send event.
 const MASK: f64 = 22.0;
 const FROM_SEND: f64 = 46.0;
 
 impl Sheet<'_> {
-    /// Through a node's eyes nobody is known to be a traitor.
+    /// Marks the traitors' lanes and messages. Does nothing in a node's point of view, because a node cannot
+    /// know who is a traitor.
     pub(super) fn lay_faces(&mut self) {
         if !self.is_outside() {
             return;
@@ -32,7 +35,7 @@ impl Sheet<'_> {
                 worn.push((length, face, arrow.from, arrow.to));
             }
         }
-        // The mask of the longer arrow gives way, since that has more room for its chip.
+        // Place short arrows first: a longer arrow has more space for both its mask and its chip.
         worn.order_by(|one, other| one.0.total_cmp(&other.0));
         let mut taken: Vec<Point> = Vec::new();
         for (length, face, from, to) in worn {

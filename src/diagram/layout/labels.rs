@@ -1,6 +1,6 @@
-//! Places labels: each takes the cleanest of its places that is free, and the most important are placed first.
+//! Places labels in order of importance. Each takes its least obstructed free position.
 //!
-//! In a lesson no label misleads: without a clean place it gets a leader, or is left out.
+//! In a lesson, a label must not mislead: if it has no clear position, it gets a leader line or is omitted.
 
 use super::{MAX_TEXTS, Row, Seat, Sheet};
 use crate::hit::Hit;
@@ -9,52 +9,54 @@ use crate::place::{DOUBT, FLAW, Obstacle, Wish};
 use crate::shape::{Anchor, Font, Point, Rect};
 use crate::theme::Tone;
 
-/// Where between two lanes a label stands on its arrow, the best place first.
+/// Candidate positions for a label on its arrow, as fractions of the gap between two lanes, best first.
 const ALONG: [f64; 7] = [0.5, 0.36, 0.64, 0.25, 0.75, 0.43, 0.57];
-/// The cost of a leader, with its length in pixels, for which a label that is only wanted is left out instead.
+/// Maximum cost of a leader line for an optional label, including its length in pixels. Above this, the label
+/// is omitted.
 const MAX_LEADER: f64 = 60.0;
-/// How far from the middle of a mark a leader ends, in pixels.
+/// Distance from a marker's centre at which a leader line ends, in pixels.
 const RIM: f64 = 12.0;
 
-/// What a label says, and how.
+/// The text, font and colour of a label.
 #[derive(Clone, Copy)]
 pub(crate) struct Text<'t>(pub &'t str, pub Font, pub Tone);
 
 impl Text<'_> {
-    /// The width and height of lines that stand one below the other.
+    /// Returns the total width and height of vertically stacked lines of text.
     pub(crate) fn size_of(lines: &[Self]) -> (f64, f64) {
         let sizes = lines.iter().map(|line| line.1.extent(line.0));
         sizes.fold((0.0, 0.0), |all: (f64, f64), line| (all.0.max(line.0), all.1 + line.1))
     }
 }
 
-/// What becomes of a lesson's label without a clean place.
+/// How a label in a lesson is handled if it has no clear position.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) enum Need {
-    /// It gets a short leader, or is left out.
+    /// The label is optional: it gets a short leader line or is omitted.
     #[default]
     Wanted,
-    /// It gets a leader of any length, or takes the best place that there is.
+    /// The label is required: it gets a leader line of any length, or takes the best available position.
     Named,
-    /// It moves with its message, and takes any free place.
+    /// The label moves with its message and takes any free position.
     Passing,
 }
 
-/// What a label belongs to.
+/// The diagram elements to which a label is attached.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Tie<'t> {
-    /// Its message or event. With one, it keeps its place while the run plays.
+    /// The message or event that the label describes. A label with an owner keeps its position while the run
+    /// plays.
     pub owner: Option<Hit>,
-    /// The arrows that it names.
+    /// The arrows that the label describes.
     pub arrows: &'t [Hit],
-    /// Where a leader may end; without any it gets none.
+    /// The points at which a leader line may end. If empty, the label gets no leader line.
     pub feet: &'t [Point],
     pub need: Need,
 }
 
 impl Sheet<'_> {
-    /// Puts a label around the best of these points, moved inside the picture and clear of the cards. The points are
-    /// those of a picture whose axis runs to the right.
+    /// Adds a label centred on the best of the candidate points, shifted to stay inside the picture and clear
+    /// of the cards. The points are in horizontal layout coordinates.
     pub(crate) fn put(
         &mut self,
         text: Text<'_>,
@@ -63,7 +65,7 @@ impl Sheet<'_> {
         self.put_tied(text, &Vec::from_iter(middles), Tie::default())
     }
 
-    /// [`Self::put`] for a label that belongs to something.
+    /// Adds a label like [`Self::put`], attached to the message, event or points described by `tie`.
     pub(crate) fn put_tied(&mut self, text: Text<'_>, middles: &[Point], tie: Tie<'_>) -> Option<&mut Label> {
         let middle = self.seat(text, text.1.extent(text.0), middles, tie)?;
         if let Some(&arrow) = tie.arrows.first() {
@@ -72,7 +74,8 @@ impl Sheet<'_> {
         Some(self.set(text, middle))
     }
 
-    /// Chooses the middle of a label of this size on the screen, and draws its leader if it needs one.
+    /// Chooses the screen position of a label's centre, and adds a leader line if necessary. Returns `None`
+    /// if the label must be omitted.
     pub(crate) fn seat(
         &mut self,
         text: Text<'_>,
@@ -90,7 +93,7 @@ impl Sheet<'_> {
         self.details.misplaced += usize::from(cost >= FLAW);
         let is_far = |foot: &Point| !tie.arrows.is_empty() || area.nearest(*foot).distance(*foot) > RIM + 5.0;
         if let Some(foot) = foot.filter(is_far) {
-            // It ends on an arrow, or at the rim of a mark.
+            // The leader ends on an arrow, or at the rim of a marker.
             let (edge, rim) = (area.nearest(foot), if tie.arrows.is_empty() { RIM } else { 0.0 });
             let foot = foot.toward(edge, rim / foot.distance(edge).max(1.0));
             self.field.add(Obstacle::Line(edge, foot, FLAW));
@@ -103,7 +106,8 @@ impl Sheet<'_> {
         Some(middle)
     }
 
-    /// A label's place in the last picture, with its leader's foot and its cost, if it can stay there.
+    /// Returns a label's position from the previous picture, with its leader's end point and its cost, if
+    /// that position is still usable.
     fn kept(&self, text: &str, wish: &Wish<'_>, origin: Point) -> Option<(Point, Option<Point>, f64)> {
         let seat = self.held.iter().find(|seat| Some(seat.owner) == wish.owner && seat.text == text)?;
         let moved = |at: Point| at.moved(origin.x - seat.origin.x, origin.y - seat.origin.y);
@@ -114,17 +118,19 @@ impl Sheet<'_> {
         (!wish.is_passing && cost < limit && self.field.has_room(area)).then_some((area.middle(), foot, cost))
     }
 
-    /// Whether labels may get leaders: in lessons and stories, which have few.
+    /// Returns whether labels may get leader lines. They may in lessons and stories, which have few labels.
     pub(crate) fn draws_leaders(&self) -> bool {
         self.is_sparse() || self.labels_all()
     }
 
-    /// Whether a chip without any place gets a leader: in a small log or figure, whose words were all written to be read.
+    /// Returns whether a message label that fits nowhere gets a leader line. This applies to small imported
+    /// logs and figures, in which every label matters.
     pub(crate) fn rescues_chips(&self) -> bool {
         self.source.trace.is_of_log() && self.minds_arrows()
     }
 
-    /// The place of a label that is free to choose.
+    /// Chooses a new position for a label. Returns its centre, the end point of its leader line if it needs
+    /// one, and its cost.
     fn chosen_place(
         &self,
         wish: &Wish<'_>,
@@ -154,8 +160,8 @@ impl Sheet<'_> {
             .or(near.filter(|_| cost < FLAW || tie.need == Need::Named))
     }
 
-    /// [`Self::put_tied`] for lines that must be seen, one below the other: without a free place they stand at
-    /// `otherwise`, or as near as they can without covering another label.
+    /// Adds a multi-line label like [`Self::put_tied`], but never omits it. If no position is free, the label
+    /// goes at `otherwise`, or as close as possible without covering another label.
     pub(crate) fn insist(&mut self, lines: &[Text<'_>], middles: &[Point], tie: Tie<'_>, otherwise: Point) {
         let Some(&first) = lines.first() else { return };
         let size = Text::size_of(lines);
@@ -173,7 +179,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// Writes the label of what is pointed at. It comes last, and is left out where it would cover another.
+    /// Adds the label of the element under the pointer. It is placed last, and omitted if it would cover
+    /// another label.
     pub(crate) fn put_pointed(&mut self, text: Text<'_>, middles: &[Point]) {
         let extent = text.1.extent(text.0);
         let mut places = middles.iter().map(|&middle| self.inside(middle, extent)[1]);
@@ -182,7 +189,7 @@ impl Sheet<'_> {
         }
     }
 
-    /// The boxes of all labels and badges so far, on the screen.
+    /// Returns the screen bounding boxes of all labels and badges placed so far.
     fn label_boxes(&self) -> Vec<Rect> {
         let labels = self.picture.labels.iter().map(|label| self.picture.box_of(label));
         labels.chain(self.details.badges.iter().map(|badge| Rect::around(badge.2, (16.0, 16.0)))).collect()
@@ -192,14 +199,15 @@ impl Sheet<'_> {
         self.label_boxes().iter().any(|label| label.overlaps(area.grown(2.0, 0.0)))
     }
 
-    /// [`Self::put`] for a label that somebody may look for, and that names what is at `foot`. Without a place it is counted.
+    /// Adds a label for the element at `foot`, like [`Self::put`]. If the label does not fit, it is counted
+    /// as omitted, because the reader may look for it.
     pub(crate) fn say(&mut self, text: Text<'_>, middles: impl IntoIterator<Item = Point>, foot: Point) {
         if self.put_tied(text, &Vec::from_iter(middles), Tie { feet: &[foot], ..Tie::default() }).is_none() {
             self.picture.counts.unsaid += 1;
         }
     }
 
-    /// Writes a label around a point of the screen, free or not.
+    /// Adds a label centred on a screen point, without checking for overlaps.
     pub(crate) fn set(&mut self, Text(text, font, tone): Text<'_>, middle: Point) -> &mut Label {
         self.field.fill(Rect::around(middle, font.extent(text)));
         let at = self.frame.turned(Point::new(middle.x, middle.y + font.drop()));
@@ -215,7 +223,8 @@ impl Sheet<'_> {
         &mut self.picture.labels[place]
     }
 
-    /// A middle on the screen, moved so that a label of this size lies inside the picture; and the same before the cards.
+    /// Returns two screen positions for a label's centre: `middle` clamped to the picture, and `middle`
+    /// clamped to the area before the cards.
     fn inside(&self, middle: Point, extent: (f64, f64)) -> [Point; 2] {
         let half = self.frame.turned(Point::new(extent.0 / 2.0 + 2.5, extent.1 / 2.0 + 1.0));
         let across = if self.frame.is_vertical || self.staging.is_strip {
@@ -227,25 +236,27 @@ impl Sheet<'_> {
             .map(|end| self.frame.turned(Point::new(middle.x.min(end - half.x).max(half.x), across)))
     }
 
-    /// The size of a label along the axis and across it.
+    /// Returns a label's size along the time axis (`x`) and across it (`y`).
     pub(crate) fn reach_of(&self, Text(text, font, _): Text<'_>) -> Point {
         let (width, height) = font.extent(text);
         self.frame.turned(Point::new(width, height))
     }
 
-    /// Places for the label of a mark, which keep `clear` pixels from it: on its outer side, on the other, and farther out.
+    /// Returns candidate positions for a marker's label, `clear` pixels away from it: on the lane's outer
+    /// side, then the inner side, then further out.
     pub(crate) fn beside(&self, text: Text<'_>, row: Row, at: Point, clear: f64) -> Vec<Point> {
         self.beside_lines(&[text], row, at, clear)
     }
 
-    /// The same for several lines.
+    /// Returns candidate positions for a multi-line label beside the marker at `at`.
     pub(crate) fn beside_lines(&self, lines: &[Text<'_>], row: Row, at: Point, clear: f64) -> Vec<Point> {
         let (width, height) = Text::size_of(lines);
         let size = self.frame.turned(Point::new(width, height));
         let (across, along) = (clear + size.y / 2.0, clear + size.x / 2.0);
         let place = |x: f64, side: f64| Point::new(at.x + x, at.y + side * row.outward);
         if self.frame.is_vertical {
-            // A label that reaches another lane would be taken for that one's. A stamp tells its lane by its filled cell.
+            // A label that reaches another lane would appear to belong to it. A vector timestamp is exempt,
+            // because its filled cell identifies its lane.
             let is_own = |side: &f64| {
                 let reach = 0.0..across + size.y / 2.0 + clear + 7.0;
                 let way = side.signum() * row.outward;
@@ -261,24 +272,24 @@ impl Sheet<'_> {
             return sides(0.0).chain(on_lane).chain(shifted).collect();
         }
         if self.frame.gap < across + size.y / 2.0 {
-            // Above or below, it would stand on the next lane.
+            // Above or below the marker, the label would overlap the next lane.
             return vec![place(along, 0.0), place(-along, 0.0)];
         }
         let shift = (size.x / 2.0 - 8.0).max(0.0);
         let near =
             [across, -across].into_iter().flat_map(|side| [0.0, -shift, shift].map(|x| place(x, side)));
-        // At a corner it leaves the mark's arrows free.
+        // A diagonal position leaves the marker's arrows uncovered.
         let corners = [across, -across]
             .into_iter()
             .flat_map(|side| [-1.0, 1.0].map(|x| place(x * (shift + 14.0), side)));
         let near = near.chain(corners.filter(|_| self.minds_arrows()));
-        // A second row would be taken for the next lane's where lanes are close.
+        // If the lanes are close, a second row of labels would appear to belong to the next lane.
         let far = across + size.y + 2.0;
         let has_room = far + size.y / 2.0 < self.frame.gap / 2.0;
         near.chain([place(0.0, far), place(0.0, -far)].into_iter().filter(|_| has_room)).collect()
     }
 
-    /// Places on an arrow, between the lanes that it crosses.
+    /// Returns candidate label positions on an arrow, in the gaps between the lanes that it crosses.
     pub(crate) fn on_arrow(&self, arrow: usize) -> Vec<Point> {
         let arrow = &self.picture.arrows[arrow];
         if let Some(via) = arrow.via {
@@ -291,7 +302,7 @@ impl Sheet<'_> {
         gaps.map(|share| arrow.from.toward(arrow.to, share)).collect()
     }
 
-    /// Where a leader may end on an arrow.
+    /// Returns the points on an arrow at which a leader line may end.
     pub(crate) fn feet_on(&self, arrow: usize) -> Vec<Point> {
         let (mut feet, arrow) = (self.on_arrow(arrow), &self.picture.arrows[arrow]);
         feet.extend(
@@ -303,7 +314,8 @@ impl Sheet<'_> {
         feet
     }
 
-    /// Places along a band from left to right, `off` pixels from its middle line, where the label fits between its ends.
+    /// Returns candidate label positions along a band at height `y`, from left to right, such that the label
+    /// stays between `from` and `to`.
     pub(crate) fn along_band(
         &self,
         text: Text<'_>,

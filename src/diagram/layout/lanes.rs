@@ -1,4 +1,4 @@
-//! The lanes with their names, the ruler, and the row at the foot that says what the axis is.
+//! Lays out the lanes with their names, the ruler, and the footer that names the axis.
 
 use std::collections::BTreeMap;
 
@@ -16,10 +16,10 @@ use crate::theme::Tone;
 use crate::view::{Axis, Selection, Sight, ViewAs};
 use crate::{look, scale, words};
 
-/// A lane's name has at most so many letters.
+/// Maximum number of characters in a lane's name before it is shortened.
 const LETTERS: usize = 14;
 
-/// The stretches of the axis in which nothing happens that is shown.
+/// Finds the axis ranges in which no visible event occurs, so that they can be collapsed.
 pub(super) fn folds(source: &Source<'_>, y: &[Option<f64>], sight: &Sightline) -> Folds {
     let (trace, index) = (source.trace, source.index);
     let shown: Vec<NodeId> = NodeId::first(trace.nodes()).filter(|node| y[node.index()].is_some()).collect();
@@ -38,8 +38,8 @@ pub(super) fn folds(source: &Source<'_>, y: &[Option<f64>], sight: &Sightline) -
     })
 }
 
-/// The name of a lane as it stands beside it. A long one is shortened, in the middle where the beginning would not tell it
-/// from others.
+/// Shortens a long lane name. Normally the end is cut off, but the middle is cut if the prefix would not
+/// distinguish the name from `others`.
 pub(super) fn short(name: &str, others: &[String]) -> String {
     let letters: Vec<char> = name.chars().collect();
     if letters.len() <= LETTERS {
@@ -56,7 +56,7 @@ pub(super) fn short(name: &str, others: &[String]) -> String {
     if !alike().any(|other| other.ends_with(&end)) {
         return format!("{start}…{end}");
     }
-    // They differ in the middle alone, so the words that differ are shown.
+    // The names differ only in the middle, so show the words that differ.
     let is_sign = |it: char| !it.is_alphanumeric();
     let differs =
         |&(at, word): &(usize, &str)| alike().any(|other| other.split(is_sign).nth(at) != Some(word));
@@ -71,7 +71,7 @@ impl Sheet<'_> {
         let frame = self.frame;
         self.lay_ruler();
         if !frame.is_vertical {
-            // A strip without a ruler has room only for the names of its bands.
+            // A strip without a ruler has space only for its band labels.
             let (right, bottom) = if frame.has_ruler() {
                 (frame.width, frame.ruler() - 6.0)
             } else {
@@ -82,7 +82,7 @@ impl Sheet<'_> {
         self.lay_folds();
         let in_sight = frame.top - 0.5 * frame.gap..=frame.height - 0.3 * frame.gap.min(58.0);
         let trace = self.source.trace;
-        // What happened at one instant is read from the lane upwards, or where time runs down from left to right.
+        // Simultaneous events stack upwards from the lane, or from left to right in a vertical diagram.
         let outward = if frame.is_vertical { 1.0 } else { -1.0 };
         for node in NodeId::first(trace.nodes()) {
             if let Some(y) = self.y(node).filter(|y| in_sight.contains(y)) {
@@ -91,7 +91,7 @@ impl Sheet<'_> {
         }
         self.rows.order_by(|a, b| a.y.total_cmp(&b.y));
         if let [first, .., last] = &mut self.rows[..] {
-            // A strip has no room outside its lanes.
+            // A strip has no space outside its lanes.
             (first.outward, last.outward) = if self.staging.is_strip { (1.0, -1.0) } else { (-1.0, 1.0) };
         }
         let names = self.lay_bands();
@@ -117,8 +117,8 @@ impl Sheet<'_> {
         wires::lay(self, self.card_size);
     }
 
-    /// Lays out the bands of lanes that belong together; gives what stands beside their lanes, which is one name
-    /// for all.
+    /// Lays out the frames around groups of related lanes. Returns the labels of the grouped lanes: the
+    /// group's name for the middle lane, and empty strings for the others.
     fn lay_bands(&mut self) -> BTreeMap<NodeId, String> {
         let (trace, frame) = (self.source.trace, self.frame);
         let mut names = BTreeMap::new();
@@ -143,7 +143,7 @@ impl Sheet<'_> {
         names
     }
 
-    /// Marks where the axis is folded, and says how much of it is.
+    /// Marks each collapsed range of the axis and labels it with its duration.
     fn lay_folds(&mut self) {
         let frame = self.frame;
         for fold in frame.folds.iter() {
@@ -163,12 +163,14 @@ impl Sheet<'_> {
         }
     }
 
-    /// Whether nobody has said when anything happened: then the axis shows an order and no times.
+    /// Returns whether a time axis is selected but the trace has no timestamps, so that the axis shows only
+    /// an order.
     fn is_timeless(&self) -> bool {
         self.frame.axis.is_time() && self.source.trace.is_timeless()
     }
 
-    /// Says at the bottom of the screen what the axis is unless it is true time, and whether only some messages are drawn.
+    /// Adds the footer, which names the axis unless it is true time, and notes if only a sample of the
+    /// messages is drawn.
     pub(super) fn lay_foot(&mut self) {
         if !self.frame.has_ruler() {
             return;
@@ -178,7 +180,7 @@ impl Sheet<'_> {
             Axis::TrueTime => "",
             Axis::Causal => say!("caption.causal"),
             Axis::Lamport => say!("caption.lamport"),
-            // In a step's view of one node the text says whose clock it is.
+            // When a lesson step shows one node's view, its text already says whose clock this is.
             Axis::Wall
                 if self.staging.spotlight.as_ref().is_some_and(|it| it.is_sparse) && !self.is_outside() =>
             {
@@ -189,7 +191,7 @@ impl Sheet<'_> {
         let Counts { messages, is_about, one_of, .. } = self.picture.counts;
         let sample = (one_of > 1).then(|| {
             let about = if is_about { &format!("{} ", say!("word.about")) } else { "" };
-            // The arrows of one message stand side by side.
+            // The arrows of one message are adjacent in the list, so `dedup` suffices.
             let drawn = self.picture.arrows.iter().filter(|arrow| arrow.kind != crate::ArrowKind::Lost);
             let mut shown: Vec<_> = drawn.map(|arrow| arrow.message).collect();
             shown.dedup();
@@ -208,7 +210,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// The marks of the axis. Along true time they end at the present, so that they give nothing away.
+    /// Lays out the axis ticks. On true time they stop at the current time, so that they reveal nothing about
+    /// the rest of the run.
     fn lay_ruler(&mut self) {
         let frame = self.frame;
         let (mut ticks, mut minor) = match frame.folds.is_stretched() {
@@ -236,7 +239,7 @@ impl Sheet<'_> {
         (self.picture.ticks, self.details.minor_ticks) = (ticks, minor);
     }
 
-    /// Fog over each run of lanes that a node cannot see, with one label.
+    /// Adds fog over each group of adjacent lanes that the observing node cannot see, with a single label.
     pub(super) fn lay_unseen(&mut self) {
         let ViewAs::Node(own, Sight::Saw) = self.view.view_as else { return };
         let (frame, rows) = (self.frame, self.rows.clone());
@@ -254,10 +257,10 @@ impl Sheet<'_> {
             if !says.is_empty() {
                 let off = if frame.is_vertical { 0.0 } else { 18.0 };
                 let x = middle.x.max(frame.left + self.reach_of(Text(&says, font, Tone::Dim)).x / 2.0 + 8.0);
-                // Beside the cards if there is room, else beyond them.
+                // Prefer a position before the cards, and otherwise go beyond them.
                 let along =
                     (0..12).map(|nth| frame.left + (frame.right - frame.left) * f64::from(nth) / 12.0);
-                // A question mark on the lane takes the first place.
+                // A question mark on the lane may occupy the first candidate.
                 let across = [off, off + 12.0, 0.0].map(|off| Point::new(x, middle.y - off));
                 let places = across.into_iter().chain(along.map(|x| Point::new(x, middle.y - off)));
                 if self.put(Text(&says, font, Tone::Dim), places).is_some() {

@@ -1,4 +1,5 @@
-//! The marks of a lane's events: one for each turn, or one for each event where stamps or cones are shown.
+//! Lays out the event markers of a lane: one per turn, or one per event if timestamps or causal cones are
+//! shown.
 
 use lightcone_analysis::Relation;
 use lightcone_engine::base::{EventId, NodeId, Sort};
@@ -13,40 +14,40 @@ use crate::theme::Tone;
 use crate::view::ViewAs;
 use crate::words;
 
-/// Turns nearer than this become one mark with a count, in pixels.
+/// Distance in pixels below which markers are merged into one marker with a count.
 const NEAR: f64 = 12.0;
-/// Events that have a mark each stand this far apart at least.
+/// Minimum distance between the markers of individually drawn events, in pixels.
 const APART: f64 = 13.0;
-/// How wide and how high a mark with a count is at least.
+/// Minimum width and height of a marker that shows a count, in pixels.
 const PILE: f64 = 18.0;
-/// So many marks stand one above the other at most, however far apart the lanes are.
+/// Maximum number of markers stacked above one another, regardless of the lane spacing.
 const MAX_LEVELS: usize = 4;
-/// How far a label keeps from the middle of a plain mark.
+/// Distance between a label and the centre of an ordinary marker, in pixels.
 const CLEAR: f64 = 11.0;
 
-/// A mark with its events, for the labels that name it.
+/// A positioned marker with the events that it represents, used to place their labels.
 #[derive(Clone, Debug)]
 pub(crate) struct Spot {
     pub row: Row,
     pub at: Point,
     pub events: Vec<EventId>,
-    /// How far its labels keep from its middle, in pixels.
+    /// The distance that labels keep from the marker's centre, in pixels.
     pub clear: f64,
 }
 
-/// Events that share a mark.
+/// A group of events that share one marker.
 struct Unit {
     events: Vec<EventId>,
-    /// Where the first of them stands, and the last.
+    /// The x coordinate of the group's first event; `end` is that of its last.
     x: f64,
     end: f64,
-    /// Whether it may go into a mark with a count.
+    /// Whether the group may be merged into a marker with a count.
     is_plain: bool,
-    /// Whether it has a count.
+    /// Whether the group's marker shows a count.
     is_pile: bool,
 }
 
-/// The mark of an event of a kind.
+/// Returns the marker shape for a kind of event.
 const fn mark(kind: EventKind) -> Mark {
     match kind {
         EventKind::Local => Mark::Diamond,
@@ -63,16 +64,18 @@ const fn mark(kind: EventKind) -> Mark {
     }
 }
 
-/// Whether events of a kind are so rare and so telling that they are never counted with others.
+/// Returns whether events of this kind, such as crashes, are rare and important enough never to be merged
+/// with others.
 const fn is_rare(kind: EventKind) -> bool {
     !kind.is_noticed() || matches!(kind, EventKind::Restart)
 }
 
 impl Sheet<'_> {
-    /// Lays out the marks of a lane, each exactly at its time.
+    /// Lays out the event markers of a lane, each at its exact position on the axis.
     pub(super) fn lay_marks(&mut self, row: Row, events: Vec<EventId>) {
         let events = self.shown_in_order(events);
-        // Each event ticks a clock, and may lie in another cone or on the other side of a cut than the rest of its turn.
+        // Each event has its own timestamp, and may be in a different cone or on a different side of a cut
+        // from the rest of its turn.
         let has_each = self.reach().is_some()
             || self.view.shows("stamps")
             || self.view.cut.is_some()
@@ -106,7 +109,7 @@ impl Sheet<'_> {
         }
     }
 
-    /// The events that the view shows, from left to right.
+    /// Filters `events` to those that the view shows, and sorts them from left to right.
     fn shown_in_order(&self, mut events: Vec<EventId>) -> Vec<EventId> {
         let trace = self.source.trace;
         // A process does not notice that it was paused, crashed, or had its clock set.
@@ -135,7 +138,7 @@ impl Sheet<'_> {
             .any(|broken| broken.event == event && !self.view.without.contains(&broken.says))
     }
 
-    /// One unit for these events of one place.
+    /// Creates a marker group for events that are at the same position.
     fn unit(&self, row: Row, events: &[EventId]) -> Unit {
         let (trace, chosen) = (self.source.trace, self.chosen(row.node).collect::<Vec<_>>());
         let is_plain = |&event: &EventId| {
@@ -149,7 +152,8 @@ impl Sheet<'_> {
         Unit { events: events.to_vec(), x, end: x, is_plain: events.iter().all(is_plain), is_pile: false }
     }
 
-    /// One mark for what happens at one instant. Outside lessons, instants too close to be told apart share one with a count.
+    /// Groups simultaneous events under one marker, and returns each group with its offset from the lane.
+    /// Outside lessons, markers too close to distinguish are merged and show a count.
     fn turns(&self, row: Row, events: &[EventId]) -> Vec<(f64, Unit)> {
         let scale = self.frame.mark_scale();
         let mut units: Vec<(f64, Unit)> = Vec::new();
@@ -174,7 +178,7 @@ impl Sheet<'_> {
             }
             rest = after;
         }
-        // A mark with a sign is larger, and stands off the lane where it would cover another.
+        // A marker with a symbol is larger, and moves off the lane if it would cover another.
         for event in rare {
             let unit = self.unit(row, &[event]);
             let reach = 10.0 * scale + PILE / 2.0;
@@ -189,13 +193,15 @@ impl Sheet<'_> {
         units
     }
 
-    /// A mark for each event. Those that would cover one another stand one above the other, away from the other lanes; what
-    /// has no room there shares the uppermost mark, which bears their number.
+    /// Gives each event its own marker, and returns each marker with its offset from the lane.
+    ///
+    /// Overlapping markers are stacked away from the other lanes. Events that do not fit share the top
+    /// marker, which shows their count.
     fn stacked(&self, row: Row, events: &[EventId]) -> Vec<(f64, Unit)> {
         let apart = APART * self.frame.mark_scale();
         let levels = ((0.45 * self.frame.gap / apart) as usize + 1).clamp(2, MAX_LEVELS);
         let width = |unit: &Unit| if unit.is_pile { PILE } else { apart };
-        // The last unit on each level.
+        // The last marker group on each level of the stack.
         let mut last: Vec<usize> = Vec::new();
         let mut placed: Vec<(usize, Unit)> = Vec::new();
         for unit in self.singles(row, events, levels) {
@@ -224,7 +230,8 @@ impl Sheet<'_> {
         placed.into_iter().map(|(level, unit)| (row.outward * lift(level, &unit), unit)).collect()
     }
 
-    /// A unit for each event, but one for more events of one kind and instant than there are levels.
+    /// Creates one marker group per event, except that more than `levels` simultaneous events of one kind
+    /// share a group.
     fn singles(&self, row: Row, events: &[EventId], levels: usize) -> Vec<Unit> {
         let trace = self.source.trace;
         let mut units: Vec<Unit> = events.chunks(1).map(|event| self.unit(row, event)).collect();
@@ -233,7 +240,8 @@ impl Sheet<'_> {
         };
         let mut all = Vec::new();
         for alike in units.chunk_by_mut(is_alike) {
-            // Those whose arrows lead to the stacked side stand on top: no arrow runs through another mark.
+            // Put events whose arrows point to the stacking side on top, so that no arrow runs through
+            // another marker.
             alike.order_by_key(|unit| self.leads_outward(row, unit.events[0]));
             let is_pile = alike[0].is_plain && alike.len() > levels;
             for some in alike.chunks(if is_pile { alike.len() } else { 1 }) {
@@ -247,7 +255,8 @@ impl Sheet<'_> {
         all
     }
 
-    /// Whether the message of an event goes to the side, or comes from there, to which marks are stacked.
+    /// Returns whether the other end of an event's message is on the side of the lane towards which markers
+    /// are stacked.
     fn leads_outward(&self, row: Row, event: EventId) -> bool {
         let trace = self.source.trace;
         let other = trace.message(event).map(|message| match trace.kind(event) {
@@ -257,7 +266,8 @@ impl Sheet<'_> {
         other.and_then(|other| self.y(other)).is_some_and(|y| (y - row.y) * row.outward > 0.0)
     }
 
-    /// The tone of the events' relation to the selected one if they share it; without a selection that of their conversation.
+    /// Returns the colour of a shared marker. If an event is selected, this shows the group's common causal
+    /// relation to it; otherwise it is the colour of the group's conversation.
     fn tone_of_unit(&self, events: &[EventId]) -> Tone {
         let relation = self.relation(events[0]);
         if relation.is_some() {

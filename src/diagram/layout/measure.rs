@@ -1,4 +1,4 @@
-//! The measures of a picture: its margins, the distance of its lanes, and the room of its cards.
+//! Computes a picture's dimensions: its margins, lane spacing and the space for node cards.
 
 use lightcone_engine::base::NodeId;
 
@@ -13,39 +13,41 @@ use crate::stage::Staging;
 use crate::stage::card::{self, Form, Size};
 use crate::view::{Axis, View, Window};
 
-/// Lanes stand at least this far apart, in pixels, and the picture scrolls if they need more than its height.
+/// Minimum distance between lanes, in pixels. The picture scrolls if the lanes then exceed its height.
 const MIN_GAP: f64 = 22.0;
-/// Where the axis runs down they may stand as close as this, if that brings all of them into sight.
+/// Minimum distance between lanes in a vertical diagram, in pixels. It applies only if it makes all lanes
+/// fit.
 const MIN_VERTICAL_GAP: f64 = 11.0;
-/// The least room outside the first and the last lane.
+/// Minimum space outside the first and last lanes, in pixels.
 pub(crate) const MIN_OUTSIDE: f64 = 26.0;
-/// In a strip: the least distance of lanes, the same below a ruler, and the least room outside them.
+/// Minimum distance between the lanes of a compact strip, in pixels. A strip with a ruler needs
+/// `MIN_RULED_GAP`, and `MIN_STRIP_OUTSIDE` is the minimum outer margin.
 const MIN_STRIP_GAP: f64 = 11.0;
 const MIN_RULED_GAP: f64 = 28.0;
 const MIN_STRIP_OUTSIDE: f64 = 8.0;
-/// Lanes of one band stand this far apart.
+/// Distance between the lanes of one group, in pixels.
 pub(super) const CLOSE: f64 = 8.0;
-/// The row of the legend and of what the axis is.
+/// Height of the footer that holds the legend and the axis name, in pixels.
 const FOOT: f64 = 18.0;
-/// Between the present and the cards, and behind them.
+/// Space between the current time and the node cards, in pixels. `BEHIND_CARDS` is the space after them.
 pub(super) const BEFORE_CARDS: f64 = 16.0;
 const BEHIND_CARDS: f64 = 10.0;
-/// A picture narrower than this has no room for full cards beside its lanes.
+/// Picture width in pixels below which full cards do not fit beside the lanes, and may be docked below them.
 const MAX_DOCKED_WIDTH: f64 = 500.0;
-/// With more lanes than this, cards without a log shrink to one line.
+/// Maximum number of lanes with full-size cards. Above this, cards without a log shrink to one line.
 const MAX_FULL_CARDS: usize = 6;
-/// The width of a card with a log at least and at most, in pixels.
+/// Minimum width of a card that shows a log, in pixels.
 const MIN_LOG_CARD: f64 = 38.0;
 const MAX_LOG_CARD: f64 = 316.0;
 
-/// What [`measure`] finds.
+/// The dimensions of a picture, as computed by [`measure`].
 pub(super) struct Measures {
     pub frame: Frame,
-    /// How far down each node's lane is.
+    /// The y coordinate of each node's lane, or `None` for a hidden node.
     pub y: Vec<Option<f64>>,
-    /// The size of every card, if there are cards.
+    /// The size of the node cards at the end of the lanes, if there are any.
     pub card: Option<Size>,
-    /// Instead, the size and the top of cards that stand in a row below the lanes.
+    /// The size and top edge of the node cards, if they are docked in a row below the lanes.
     pub dock: Option<(Size, f64)>,
 }
 
@@ -72,9 +74,10 @@ pub(super) fn measure(source: &Source<'_>, view: &View, staging: &Staging<'_>) -
         folds,
         is_vertical,
     };
-    // A proof stands above the lanes, or at the bottom of the screen where the axis runs down.
+    // A proof goes above the lanes, or at the bottom of the screen in a vertical diagram.
     let proof = if staging.is_strip { 0.0 } else { bands::room(source, view) };
-    // A step's view of one node has the measures of the outside view that answers it.
+    // A lesson step that shows one node's view uses the dimensions of the outside view that reveals the
+    // answer.
     let named_axis = if view.is_brief { view.axis } else { axis };
     let foot = if is_vertical && named_axis == Axis::TrueTime && !trace.is_timeless() { 0.0 } else { FOOT };
     let (above, below, behind) = match is_vertical {
@@ -99,7 +102,7 @@ pub(super) fn measure(source: &Source<'_>, view: &View, staging: &Staging<'_>) -
     let beside = match card {
         Some(card) if is_vertical => card.height + BEFORE_CARDS + 7.0,
         Some(card) => card.width + BEFORE_CARDS + BEHIND_CARDS,
-        // The glow of a burst at the end of the axis needs this room.
+        // The glow of a starburst at the end of the axis needs this space.
         None if dock.is_some() => 28.0,
         None => 18.0,
     };
@@ -117,13 +120,14 @@ pub(super) fn measure(source: &Source<'_>, view: &View, staging: &Staging<'_>) -
     Measures { frame, y, card, dock }
 }
 
-/// The room for question marks between the end of the axis and the cards.
+/// Returns the space reserved for question marks between the end of the axis and the cards, in pixels.
 pub(super) fn question_room(staging: &Staging<'_>) -> f64 {
     let is_wanted = staging.spotlight.as_ref().is_some_and(|light| light.has_question_room);
     if is_wanted && !staging.is_strip { question::ROOM } else { 0.0 }
 }
 
-/// Gives each band of lanes an equal share of the height between two margins. Returns how far down the first one is.
+/// Spaces the lane groups evenly between the top and bottom margins. Returns the y coordinate of the first
+/// lane.
 fn space_lanes(frame: &mut Frame, bands: &[Vec<NodeId>], (above, below): (f64, f64), max_gap: f64) -> f64 {
     let inside: f64 = bands.iter().map(|band| (band.len() - 1) as f64 * CLOSE).sum();
     let (room, gaps) = (frame.height - above - below - inside, bands.len().saturating_sub(1) as f64);
@@ -137,7 +141,8 @@ fn space_lanes(frame: &mut Frame, bands: &[Vec<NodeId>], (above, below): (f64, f
     frame.top + (frame.bottom - frame.top - lanes).max(0.0) / 2.0
 }
 
-/// Fits the lanes of a strip into its height, below a ruler if that leaves them room. Returns how far down the first is.
+/// Fits the lanes of a compact strip into its height, below a ruler if there is space for one. Returns the y
+/// coordinate of the first lane.
 fn space_strip(frame: &mut Frame, bands: &[Vec<NodeId>], below: f64) -> f64 {
     let inside: f64 = bands.iter().map(|band| (band.len() - 1) as f64 * CLOSE).sum();
     let (count, room) = (bands.len().max(1) as f64, frame.height - below - inside);
@@ -152,7 +157,8 @@ fn space_strip(frame: &mut Frame, bands: &[Vec<NodeId>], below: f64) -> f64 {
     frame.top + spare.max(0.0) / 2.0
 }
 
-/// The size of cards below narrow lanes, which is the one that they have where time runs down.
+/// Returns the size of the cards if they are docked below the lanes of a narrow picture. They have the same
+/// size as in a vertical diagram.
 fn docked_size(frame: &Frame, bands: &[Vec<NodeId>], staging: &Staging<'_>) -> Option<Size> {
     if !staging.docks_cards || frame.is_vertical || frame.width >= MAX_DOCKED_WIDTH {
         return None;
@@ -189,7 +195,8 @@ fn card_size(frame: &Frame, bands: &[Vec<NodeId>], staging: &Staging<'_>) -> Opt
     })
 }
 
-/// The whole run. Unless it ends at the present, it has a little room at its end, so that nothing stands on the edge.
+/// Returns the axis range of the whole run. Unless it ends at the current time, it is padded so that no event
+/// is on the edge.
 fn whole(source: &Source<'_>, view: &View, ends_at_present: bool) -> Window {
     let extent = source.index.extent(source.trace);
     match view.drawn_axis() {

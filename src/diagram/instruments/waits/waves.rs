@@ -1,4 +1,5 @@
-//! Many senders that retry: a row of attempts for each, and below them the attempts piled up into waves.
+//! Shows many clients retrying: a row of attempts for each, and below them a histogram in which synchronised
+//! retries appear as waves.
 
 use std::collections::BTreeMap;
 
@@ -16,13 +17,13 @@ use crate::words;
 const ATTEMPT: Tone = Tone::Stage(Colour::Violet);
 const WAIT: Tone = Tone::Stage(Colour::Amber);
 const ANSWER: Tone = Tone::Stage(Colour::Green);
-/// Rows that are lower than this have no names, in pixels.
+/// Minimum row height at which the senders' names are shown, in pixels.
 const MIN_NAMED: f64 = 12.0;
 
 struct Sender {
     node: NodeId,
     attempts: Vec<TrueTime>,
-    /// When its first answer came.
+    /// The time at which the sender received its first reply, if it has.
     answered: Option<TrueTime>,
 }
 
@@ -35,7 +36,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     let [server] = timeline::nodes(input, "of")?[..] else { return Err(way_out.to_owned()) };
     let (trace, senders, mut pen) = (input.trace(), senders(input, server), Pen::new(input.view));
     let handles = Vec::from_iter(slider::draw(&mut pen, input, input.view.height - 22.0));
-    // Senders that a beat has yet to bring in keep their room.
+    // Reserve space for the senders that a later beat will reveal.
     let (seats, floor) =
         (trace.nodes().max(2) as f64 - 1.0, input.view.height - if handles.is_empty() { 30.0 } else { 74.0 });
     let pitch = 0.62 * (floor - 22.0) / seats;
@@ -120,7 +121,7 @@ fn senders(input: &Input<'_>, server: NodeId) -> Vec<Sender> {
     senders
 }
 
-/// A dot for each attempt, a bar for its wait, and a tick for the answer.
+/// Draws a sender's row: a dot for each attempt, a bar for each wait, and a tick for the reply.
 fn draw_row(pen: &mut Pen, time: &Timeline, sender: &Sender, timeout: Duration, (y, radius): (f64, f64)) {
     pen.line(Point::new(time.left, y), Point::new(time.right, y), Style::line(Tone::Lane, 1.0).faint(0.25));
     for &at in &sender.attempts {
@@ -150,7 +151,7 @@ fn is_in_sight(time: &Timeline, at: TrueTime) -> bool {
     (time.from..=time.now).contains(&at)
 }
 
-/// A brick for each attempt, piled up by the wave in which it was sent.
+/// Draws a histogram of the attempts, with one block per attempt and bins of duration `wave`.
 fn draw_piles(
     pen: &mut Pen,
     time: &Timeline,
