@@ -208,7 +208,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_run_is_as_long_as_a_look_at_every_entry_says() {
+    fn run_length_matches_a_linear_scan() {
         let all: Vec<u32> = (0..40).collect();
         for length in 0..=all.len() {
             for end in 0..45 {

@@ -276,7 +276,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn long_names_stay_different() {
+    fn shortened_lane_names_stay_distinct() {
         let names =
             ["asks every second", "asks every second but one", "a short one", "reads once and for all"];
         let names = names.map(str::to_owned);
