@@ -1,6 +1,8 @@
-//! The floor of the screens that own their state, and the switch between all screens. They see a [`Host`], and no model.
+//! The screens that own their state, and the code that switches between all screens. They have access to a
+//! [`Host`], but not to the session's model.
 //!
-//! A screen's signals are made with its elements, and end with them. What has to outlast a visit is made once, in [`view`].
+//! A screen's signals are created and disposed with its elements. State that must survive leaving the screen
+//! is created once, in [`view`].
 
 pub mod draw;
 pub mod play;
@@ -24,7 +26,7 @@ use crate::shell::header::header;
 use crate::shell::host::Host;
 use crate::shell::notices;
 
-/// Fills the element of a screen, which has its header.
+/// A function that adds a screen's content to a container that already holds the header.
 type Fill = Box<dyn Fn(El) -> El>;
 
 split! { play:
@@ -59,16 +61,18 @@ split! { session:
     }
 }
 
-/// The element that holds the present screen. To be called once.
+/// Builds the element that shows the current screen. Must be called only once.
 pub fn view(host: Host) -> El {
-    // Made at a screen's first visit, when its chunks are there, and owned by the page.
+    // Each screen's state is created on the first visit, when its chunks have loaded, and is owned by the
+    // page.
     let (owner, of_play, of_draw) = (Owner::current().unwrap_or_default(), OnceCell::new(), OnceCell::new());
     let framed = move |section| {
         frame(host, section).class(if host.is_embedded { "guided is-framed" } else { "guided" })
     };
     let build = move |screen: Screen| match screen {
         Screen::Front | Screen::Play(_) => {
-            // The other screens have none of the session's notices: one that came late would move their lanes under the pointer.
+            // The other screens omit the session's notices, because a late one would shift their lanes under
+            // the pointer.
             let notices = move || host.views().map(|views| views.notices()).unwrap_or_default();
             let fill = of_play.get_or_init(|| owner.with(|| playground(host)));
             vec![fill(frame(host, Section::Play).shows(notices))]
@@ -99,7 +103,8 @@ pub fn view(host: Host) -> El {
     })
 }
 
-/// The element of a screen, with the header. An embedded screen has no way to the rest of the site.
+/// Builds a screen's container with the site header. An embedded screen gets no header, and so no site
+/// navigation.
 fn frame(host: Host, section: Section) -> El {
     let header = (!host.is_embedded).then(|| header(host, Memo::new(move || section), Box::new(Vec::new)));
     el("div").maybe(header).shows(notices::unstored(host, true))
@@ -125,7 +130,7 @@ pub fn follow_title(host: Host) {
         .to_owned()
     });
     follow(move || {
-        // A guide writes its own title, which must not outlast it.
+        // Rerun on every screen change, because a guide sets its own title, which must not remain afterwards.
         host.screen();
         document().set_title(&format!("{} – Lightcone", title.get()));
     });

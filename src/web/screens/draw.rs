@@ -1,4 +1,4 @@
-//! The screen Draw: the editor of figures, with its source, storage and exports.
+//! The Draw screen: the figure editor, with its source panel, storage and exports.
 
 pub mod editor;
 mod export;
@@ -24,7 +24,8 @@ use crate::kit::words::say;
 use crate::kit::{dom, reading};
 use crate::shell::host::{Host, Request};
 
-/// The screen's state, which outlasts a visit to another screen. Copies are the same.
+/// The state of the Draw screen, which persists while other screens are shown. Copies of this handle share
+/// state.
 #[derive(Clone, Copy)]
 pub struct Drawing {
     host: Host,
@@ -32,12 +33,12 @@ pub struct Drawing {
     shows_source: RwSignal<bool>,
     makes_problem: RwSignal<bool>,
     notice: RwSignal<Option<Notice>>,
-    /// Whether the log reader is at work on a source.
+    /// Whether the log parser worker is currently parsing the source.
     is_reading: StoredValue<bool>,
 }
 
 impl Drawing {
-    /// An empty one. The stored source is read at the first visit.
+    /// Creates the state with an empty editor. The saved source is loaded when the screen is first shown.
     pub fn new(host: Host) -> Self {
         Self {
             host,
@@ -54,7 +55,7 @@ impl Drawing {
     }
 }
 
-/// The screen below its header.
+/// Builds the Draw screen, excluding the header.
 pub fn view(drawing: Drawing) -> El {
     let Drawing { editor, shows_source, notice, .. } = drawing;
     drawing.follow_source(read_foreign);
@@ -89,7 +90,8 @@ pub fn view(drawing: Drawing) -> El {
     screen.shows_if(move || shows_source.get(), move || vec![source::panel(editor)])
 }
 
-/// Has the log reader try a source that may be a tool's output: one with mistakes, or with times in front of its lines.
+/// Passes the source to the log parser if it may be another tool's output, that is, if it has errors or any
+/// line starts with a digit (a timestamp).
 fn read_foreign(drawing: Drawing) {
     let source = drawing.source();
     let has_times =
@@ -112,7 +114,7 @@ fn read_foreign(drawing: Drawing) {
     });
 }
 
-/// What the screen adds to the editor's bar.
+/// Builds the controls that the Draw screen adds to the editor's toolbar.
 fn controls(drawing: Drawing, surface: Surface) -> Vec<El> {
     let Drawing { host, editor, shows_source, .. } = drawing;
     let menu =

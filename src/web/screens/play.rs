@@ -1,7 +1,7 @@
-//! The playground's screen, which is also the front page. `www/index.html` holds the same layout for the time before the
-//! program runs.
+//! The playground screen, which is also the front page. `www/index.html` has a static copy of its layout,
+//! shown until the program starts.
 //!
-//! It has a run of its own, so the visitor's session stays as it is.
+//! The playground has its own simulation, so it does not affect the user's session.
 
 mod bar;
 mod dare;
@@ -29,10 +29,12 @@ use crate::kit::{dom, panic, restores, storage};
 use crate::shell::address;
 use crate::shell::host::Host;
 
-/// The stored setting with the dares that were met, and the day's record.
+/// The setting that stores the completed dares (the playground's challenges) and the best score for the day
+/// challenge.
 const DARES: &str = "dares";
 
-/// The handle on the playground, whose run outlasts a visit to another screen. Copies are the same.
+/// A handle to the playground, whose simulation persists while other screens are shown. Copies of this handle
+/// share state.
 #[derive(Clone, Copy)]
 pub struct Play {
     host: Host,
@@ -44,7 +46,7 @@ pub struct Play {
 }
 
 impl Play {
-    /// To be called once.
+    /// Creates the playground and installs its global listeners. Must be called only once.
     pub fn new(host: Host) -> Self {
         let start: fn() -> Playground = || {
             Playground::new(
@@ -71,7 +73,8 @@ impl Play {
         play
     }
 
-    /// The Lab takes a link that the playground cannot show, and explains a damaged one.
+    /// Opens a shared run. A link that the playground cannot show is redirected to the Lab, which also
+    /// reports malformed links.
     fn open_link(self, run: &str) {
         if let Some(to_beat) = day::read(run) {
             return self.send(PlayMsg::BeginDay(to_beat));
@@ -95,7 +98,8 @@ impl Play {
         self.host.show(Screen::Play(PlayRoute { run: None, is_lecture }));
     }
 
-    /// The fragment that opens the playground on the run shown, or on the day with the visitor's record.
+    /// Returns the URL fragment for sharing the current run or, during the day challenge, the user's best
+    /// score.
     fn fragment(self) -> String {
         let link =
             self.read(
@@ -122,7 +126,8 @@ impl Play {
         self.state.with_value(|state| of(state))
     }
 
-    /// A value that follows the playground, and is passed on only where it differs.
+    /// Returns a memo of a value derived from the playground's state. It notifies readers only when the value
+    /// changes.
     fn part<T: PartialEq>(self, of: impl Fn(&Playground) -> T + 'static) -> Memo<T> {
         Memo::new(move || {
             self.changes.track();
@@ -134,7 +139,7 @@ impl Play {
         !panic::is_dead() && !document().hidden() && self.is_shown() && self.read(Playground::is_playing)
     }
 
-    /// Asks for the next frame, while the run plays and is seen.
+    /// Starts the animation loop if the simulation is playing and visible.
     fn wake(self) {
         self.request_frame(dom::now_millis());
     }
@@ -158,9 +163,9 @@ impl Play {
     }
 }
 
-/// The screen, within the frame that holds the header.
+/// Builds the playground screen inside `frame`, which already holds the header.
 pub fn view(play: Play, frame: El) -> El {
-    // A session that played on unseen would take the time of these frames.
+    // A session playing in the background would compete for frame time.
     if play.host.is_session_playing() {
         dom::when_settled(move || play.host.pause_session());
     }
@@ -197,7 +202,8 @@ pub fn view(play: Play, frame: El) -> El {
         .child(main)
 }
 
-/// Adds to what is stored, since another tab may have met other dares.
+/// Merges the completed dares into storage rather than overwriting it, because another tab may have completed
+/// others.
 fn store_dares(met: &str) {
     let mut stored = storage::setting(DARES).unwrap_or_default();
     for id in met.split_whitespace() {
@@ -208,7 +214,8 @@ fn store_dares(met: &str) {
     }
 }
 
-/// A link to another screen. A frame has no way back, so there it opens a tab.
+/// Builds a link to another screen. When the page is embedded, the link opens a new tab, because there is no
+/// way to navigate back.
 fn link_to(host: Host, fragment: &str) -> El {
     address::link(host.is_embedded, fragment)
 }

@@ -1,4 +1,4 @@
-//! The editor of figures: caption, diagram and bar.
+//! The figure editor's view: caption, diagram and toolbar.
 
 mod actions;
 
@@ -12,19 +12,20 @@ use crate::kit::el::{El, button, el, follow};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
-/// An editor as a signal.
+/// The figure editor's state, wrapped in a signal.
 pub type State = RwSignal<Editor, LocalStorage>;
 
-/// An editor on screen. Copies are the same.
+/// The UI state of a displayed figure editor. Copies of this handle share state.
 #[derive(Clone, Copy)]
 struct Editing {
     editor: State,
     surface: Surface,
-    /// The action whose text is being typed.
+    /// The action for which the user is entering text, such as a rename, if any.
     asking: RwSignal<Option<Action>>,
 }
 
-/// Ties an editor to a source that another view owns. `decorate` may change the diagram of that source.
+/// Builds a figure editor that is bound in both directions to `source`, which another view owns. `decorate`
+/// may modify the diagram before it is drawn.
 pub fn embedded(source: RwSignal<String>, editor: Editor, decorate: impl Fn(&mut Lettered) + 'static) -> El {
     let editor = RwSignal::new_local(editor);
     let differs =
@@ -50,7 +51,7 @@ pub fn embedded(source: RwSignal<String>, editor: Editor, decorate: impl Fn(&mut
     stage(editor, Box::new(decorate), &|_| Vec::new())
 }
 
-/// The editor, with further controls in its bar.
+/// Builds the figure editor, with the elements from `controls` added to its toolbar.
 pub fn stage(
     editor: State,
     decorate: Box<dyn Fn(&mut Lettered)>,
@@ -67,7 +68,7 @@ pub fn stage(
         }),
         can_drag: Box::new(move |from| editor.with_untracked(|editor| editor.can_drag(from))),
         on_gesture: Box::new(move |gesture| {
-            // A second tap edits the text.
+            // Tapping the selected element again edits its text.
             let selected = editor.with_untracked(Editor::selected);
             let again =
                 selected.filter(|_| matches!(gesture, Gesture::Tap(place) if place.target == selected));
@@ -82,7 +83,7 @@ pub fn stage(
     follow(move || {
         if editor.with(|editor| editor.source() != shown) {
             shown = editor.with(|editor| editor.source().to_owned());
-            // The places of a drag mean nothing in another figure.
+            // A drag's positions are invalid once the figure has changed.
             surface.cancel();
             asking.set(None);
             surface.is_monochrome.set(editor.with(|editor| editor.view().is_monochrome));
@@ -108,7 +109,7 @@ pub fn stage(
 
 fn bar(editor: State) -> El {
     let tool = |title: &str, change: fn(&mut Editor), is_enabled: fn(&Editor) -> bool| {
-        // A disabled button would drop the focus, and with it the editor's keys.
+        // A truly disabled button would lose focus, and the editor's shortcuts would stop working.
         button("", move || editor.update(change))
             .flag_by("aria-disabled", move || !editor.with(is_enabled))
             .text(title)
@@ -123,7 +124,7 @@ fn bar(editor: State) -> El {
 }
 
 impl Editing {
-    /// Handles a key, and says whether it has a meaning here.
+    /// Handles the editor's keyboard shortcuts. Returns whether the key was handled.
     fn key(self, event: &KeyboardEvent) -> bool {
         let (key, editor) = (dom::shortcut_key(event).to_lowercase(), self.editor);
         match (event.ctrl_key() || event.meta_key(), key.as_str()) {

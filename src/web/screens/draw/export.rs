@@ -1,4 +1,4 @@
-//! The figure as a file, as a link, and as a run in the Lab.
+//! Exports a figure as an image file, a link, or a run in the Lab.
 
 use lightcone_app::editor::{Editor, Stamps, View};
 use lightcone_app::{Axis, LogFile, Msg, ViewMsg, sketch};
@@ -16,14 +16,14 @@ use crate::kit::words::say;
 use crate::kit::{dom, reading};
 use crate::shell::host::Request;
 
-/// The longest side of a PNG that all browsers can paint, in the drawing's pixels.
+/// Maximum side length of an exported PNG that all browsers can render, in drawing pixels.
 const MAX_PNG: f64 = 8_000.0;
 
-/// What came of an export.
+/// A message shown below the figure, such as an export error.
 #[derive(Clone)]
 pub enum Notice {
     Says(&'static str),
-    /// Why the log reader gave no answer.
+    /// An error from the log parser.
     Failure(String),
 }
 
@@ -98,7 +98,7 @@ impl Drawing {
         self.host.share(title, sketch::link(&self.editor.with_untracked(Editor::figure_source)));
     }
 
-    /// Opens the figure in the Lab, with the stamps that it shows here.
+    /// Opens the figure as a run in the Lab, showing the same kind of timestamps.
     pub(super) fn open_as_run(self) {
         let (figure, view) = self.editor.with_untracked(|editor| (editor.figure().cloned(), editor.view()));
         let Some(Figure { title, trace }) = figure else { return };

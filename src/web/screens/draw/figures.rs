@@ -1,4 +1,5 @@
-//! The user's figures among the [`drafts`]: which one Draw opens, when an edit is stored, and their menu.
+//! Stores the user's figures as [`drafts`]: chooses which one Draw opens, saves edits, and lists them in a
+//! menu.
 
 use lightcone_app::editor::{Editor, Stamps};
 use lightcone_app::shell::Screen;
@@ -13,17 +14,18 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{menu, restores, storage};
 
-/// The figure of a first visit.
+/// The example figure shown on a first visit.
 const EXAMPLE: &str = include_str!("example.txt");
 
-/// The setting in which releases up to 0.5 stored their one figure.
+/// The setting in which releases up to 0.5 stored their single figure.
 const RELEASED: &str = "figure";
 
-/// How many characters of a figure's name the menu shows.
+/// Maximum length of a figure's name in the menu, in characters.
 const MAX_NAME: usize = 40;
 
 impl Drawing {
-    /// Opens the last figure or a link's, and stores each edit from then on. Calls `changed` with each new source.
+    /// Opens the most recent figure, or the one in the URL, and saves every subsequent edit. Calls `changed`
+    /// whenever the source changes.
     pub(super) fn follow_source(self, changed: fn(Self)) {
         if self.editor.with_untracked(|editor| editor.source().is_empty() && !editor.history().0) {
             adopt_released();
@@ -59,7 +61,8 @@ impl Drawing {
             source.with(|_| ());
             let source = self.source();
             let is_diagram = self.editor.with_untracked(|editor| !editor.diagrams().is_empty());
-            // A diagram's text stays in the menu beside the figure that it is rewritten as.
+            // When an imported diagram is converted to figure notation, keep its original text as a separate
+            // draft.
             if std::mem::replace(&mut was_diagram, is_diagram)
                 && !is_diagram
                 && drafts::last(DRAW).as_ref() != Some(&source)
@@ -74,7 +77,7 @@ impl Drawing {
         });
     }
 
-    /// Stores a pasted or dropped text as a new figure, and shows it with its mistakes.
+    /// Opens pasted or dropped text as a new figure. If it has errors, the source panel opens to show them.
     fn take(self, text: &str) {
         if text != self.source() {
             drafts::open(DRAW, "");
@@ -88,21 +91,22 @@ impl Drawing {
         }
     }
 
-    /// Takes a linked figure out of the address, so that a reload shows what has followed it.
+    /// Removes a shared figure from the URL, so that a reload shows the user's later edits instead.
     fn leave_link(self) {
         if matches!(untrack(|| self.host.screen()), Screen::Draw { .. }) {
             untrack(|| self.host.open_draw(None));
         }
     }
 
-    /// Goes on with another figure. The present one stays in the menu, and Undo brings it back.
+    /// Switches to another figure by applying `change`. The current figure stays in the menu, and Undo
+    /// restores it.
     pub(super) fn begin(self, change: impl FnOnce(&mut Editor)) {
         self.editor.update(change);
         drafts::open(DRAW, &self.source());
         self.leave_link();
     }
 
-    /// The menu of all figures that were drawn in this browser.
+    /// Builds the menu of all figures saved in this browser, with its button.
     pub(super) fn figures(self) -> [El; 2] {
         let open = move |source: String| self.begin(|editor| editor.replace(&source));
         let items = move || drafts::items(DRAW, name, open);
@@ -118,7 +122,8 @@ fn adopt_released() {
     }
 }
 
-/// A figure's title, or else its lanes and size, or else its first statement.
+/// Returns a figure's name for the menu: its title, or else its lanes and event count, or else its first
+/// statement.
 fn name(Draft { text, .. }: &Draft) -> String {
     let mut lines = text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
     let title = lines.clone().find_map(|line| line.strip_prefix("title")?.strip_prefix([' ', ':']));

@@ -1,4 +1,5 @@
-//! The panel *Make a problem*: choose what is asked about a figure, try it, and take the lesson file.
+//! The *Make a problem* dialog, in which the user chooses a question about a figure, tries it, and exports it
+//! as a lesson file.
 
 use std::rc::Rc;
 
@@ -21,7 +22,7 @@ use crate::screens::practice::problem::{Embedded, view};
 
 const ID: &str = "make-problem";
 
-/// Opens the dialog, once the code of problems is loaded.
+/// Loads the code for practice problems, then opens the *Make a problem* dialog.
 pub fn open(drawing: Drawing) {
     spawn_local(async move {
         SplitPoint::Session.load().await;
@@ -35,7 +36,7 @@ split! { session:
     }
 }
 
-/// The panel in a dialog, which is open while `makes_problem` is set.
+/// Builds the *Make a problem* dialog, which is open while `makes_problem` is set.
 pub fn dialog(drawing: Drawing) -> El {
     let is_open = drawing.makes_problem;
     is_open.set(false);
@@ -98,7 +99,7 @@ fn of_kind(kind: Kind, figure: Rc<(String, Run)>) -> Vec<El> {
     (asks.len() > 1).then_some(label).into_iter().chain([trial]).collect()
 }
 
-/// The two ways to take the file along.
+/// Builds the buttons that download or copy the lesson file.
 fn ways(kind: Kind, file: String) -> El {
     let (says, own) = (RwSignal::new(say!("make-problem.use")), file.clone());
     let copy = move || {

@@ -1,4 +1,5 @@
-//! The row below the figure for a source in another notation: how a diagram was read, or the way to a history's verdict.
+//! The row shown below a figure whose source uses another notation. It reports how a diagram was imported, or
+//! offers to check an operation history.
 
 use std::time::Duration;
 
@@ -21,10 +22,10 @@ use crate::kit::words::say;
 use crate::kit::{dom, reading};
 use crate::shell::host::Request;
 
-/// By then the Lab has laid out a log.
+/// Time allowed for the Lab to lay out a log before scrolling to its results.
 const LAB_SHOWN: Duration = Duration::from_millis(400);
 
-/// The row, which is empty for a figure's own source.
+/// Builds the import report below the figure. It is empty for a source in the native figure notation.
 pub fn view(drawing: Drawing) -> El {
     let editor = drawing.editor;
     let names = Memo::new(move || editor.with(|it| Vec::from_iter((1..).zip(it.diagrams()).map(entry))));
@@ -59,7 +60,7 @@ fn entry((number, diagram): (usize, &Diagram)) -> String {
     say!("figure.diagram-at", number, name, line = diagram.line)
 }
 
-/// The list of diagrams, if there are several.
+/// Builds a drop-down of the diagrams in the source, or returns `None` if there are fewer than two.
 fn choice(editor: State, names: &[String]) -> Option<El> {
     if names.len() < 2 {
         return None;
@@ -79,7 +80,8 @@ fn choice(editor: State, names: &[String]) -> Option<El> {
     Some(select)
 }
 
-/// The remarks: as many as fit in the summary, and all when it is opened.
+/// Builds a collapsible list of import warnings. While collapsed, it shows as many as fit in its summary
+/// line.
 fn details(editor: State, language: &str, remarks: &[String]) -> El {
     let all = if remarks.is_empty() { say!("figure.read-whole").to_owned() } else { remarks.join(" ") };
     let summary =
@@ -89,13 +91,15 @@ fn details(editor: State, language: &str, remarks: &[String]) -> El {
     el("details").children([summary, list, rewrite])
 }
 
-/// The history that the source is, unless it has messages.
+/// Returns the operation history in the editor's source, or `None` if there is none or the figure has
+/// messages.
 fn history(editor: &Editor) -> Option<String> {
     let has_messages = editor.figure().is_some_and(|figure| figure.trace.messages() > 0);
     if has_messages { None } else { textbook::in_source(editor.source()) }
 }
 
-/// Opens the history in the Lab, which shows its verdicts, or says why it is refused.
+/// Opens the operation history in the Lab, which shows its consistency verdicts. Shows an error instead if it
+/// cannot be parsed.
 fn judge(drawing: Drawing) {
     let Some(text) = drawing.editor.with_untracked(history) else { return };
     spawn_local(async move {
@@ -114,7 +118,7 @@ fn judge(drawing: Drawing) {
     });
 }
 
-/// On a phone the verdicts stand below the Lab's picture.
+/// Scrolls to the consistency verdicts, which on a phone are below the Lab's picture.
 fn reveal_verdicts() {
     if let Ok(Some(verdicts)) = document().query_selector(".log-levels") {
         dom::reveal(verdicts);

@@ -1,4 +1,4 @@
-//! The panel with the figure's source, its mistakes and the guide to the notation.
+//! The panel with the figure's source, its errors and the notation guide.
 
 use lightcone_formats::notation::Mistake;
 use wasm_bindgen_futures::spawn_local;
@@ -54,7 +54,7 @@ split! { session:
     }
 }
 
-/// How a figure is written, which is asked for when it is opened.
+/// Builds the collapsible guide to the figure notation. Its text is fetched when it is first expanded.
 fn guide() -> El {
     let text = el("div").class("prose about");
     let shown = text.clone();

@@ -1,4 +1,5 @@
-//! Shows a lettered diagram, and turns mouse, touch and keys on it into the same gestures.
+//! An interactive view of an event diagram, which translates mouse, touch and keyboard input into a common
+//! set of gestures.
 
 mod input;
 
@@ -14,45 +15,46 @@ use crate::kit::el::{El, el, follow};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
-/// What a surface shows and does.
+/// The callbacks that supply an interactive diagram's content and handle its input.
 pub struct Behaviour {
-    /// The diagram, which is drawn again when a signal that this reads changes.
+    /// A callback that returns the diagram. The diagram is redrawn whenever a signal that it reads changes.
     pub figure: Box<dyn Fn() -> Lettered>,
-    /// Whether a drag may begin at a place. Elsewhere a finger scrolls.
+    /// A callback that returns whether a drag may start at a position. Elsewhere, touch input scrolls.
     pub can_drag: Box<dyn Fn(Place) -> bool>,
-    /// Called with each gesture.
+    /// Called for each gesture, such as a tap or a drop.
     pub on_gesture: Box<dyn Fn(Gesture)>,
 }
 
-/// A press or a drag under way.
+/// A press or drag in progress.
 #[derive(Clone)]
 struct Hold {
     from: Place,
-    /// Where the pointer went down, until it has moved.
+    /// The position at which the pointer was pressed, or `None` once the press has become a drag.
     pressed: Option<Point>,
-    /// The layout at its start.
+    /// The diagram's layout when the press began.
     layout: Rc<Layout>,
 }
 
-/// The state of a surface. Copies are the same.
+/// An interactive view of an event diagram. Copies of this handle share state.
 #[derive(Clone, Copy)]
 pub struct Surface {
     behaviour: StoredValue<Rc<Behaviour>, LocalStorage>,
-    /// The element that scrolls.
+    /// The scrolling container.
     frame: StoredValue<El, LocalStorage>,
     layout: RwSignal<Option<Rc<Layout>>, LocalStorage>,
     hold: StoredValue<Option<Hold>, LocalStorage>,
-    /// The keyboard's cursor, and whether keys were used last.
+    /// The position of the keyboard cursor. It is shown only while `uses_keys` says that the last input was a
+    /// key.
     cursor: RwSignal<Place>,
     uses_keys: RwSignal<bool>,
-    /// The cursor's place in words.
+    /// A description of the cursor's position, for screen readers.
     spoken: RwSignal<String>,
-    /// Whether it is drawn in black and white.
+    /// Whether the diagram is drawn in black and white.
     pub is_monochrome: RwSignal<bool>,
 }
 
 impl Surface {
-    /// A surface that is not shown yet.
+    /// Creates a surface, without displaying it yet.
     pub fn new(behaviour: Behaviour) -> Self {
         Self {
             behaviour: StoredValue::new_local(Rc::new(behaviour)),
@@ -66,29 +68,30 @@ impl Surface {
         }
     }
 
-    /// The layout on screen, as a signal.
+    /// Returns the displayed layout, if any, and subscribes the current effect to changes.
     pub fn layout(self) -> Option<Rc<Layout>> {
         self.layout.try_get().flatten()
     }
 
-    /// Gives it the keyboard's focus.
+    /// Gives the diagram keyboard focus.
     pub fn focus(self) {
         self.frame.try_with_value(El::focus);
     }
 
-    /// Whether the focus is on it or on an overlay.
+    /// Returns whether the diagram or one of its overlays has focus.
     pub fn has_focus(self) -> bool {
         self.frame.get_value().raw().matches(":focus-within") == Ok(true)
     }
 
-    /// The nearest x of the diagram that is so many pixels inside the frame.
+    /// Clamps the diagram coordinate `x` so that it is at least `margin` pixels inside the visible area.
     pub fn in_sight(self, x: f64, margin: f64) -> f64 {
         let frame = self.frame.get_value();
         let left = f64::from(frame.raw().scroll_left());
         x.min(left + f64::from(frame.raw().client_width()) - margin).max(left + margin)
     }
 
-    /// The element, which fills a box that has a size of its own. `overlays` lie above the diagram and scroll with it.
+    /// Builds the diagram's element. It fills its parent, which must have its own size. `overlays` are placed
+    /// above the diagram and scroll with it.
     pub fn view(self, overlays: impl IntoIterator<Item = El>) -> El {
         let frame = self.frame.get_value().attrs(&[
             ("tabindex", "0"),
@@ -101,7 +104,7 @@ impl Surface {
         follow(move || self.draw(&own, size.get(), scroll.get()));
         let (own, is_pointed) = (frame.clone(), RwSignal::new(false));
         self.listen(frame, &picture)
-            // A press focuses it by script, which a browser may take for the keyboard.
+            // A press focuses the element from script, which a browser may treat as keyboard focus.
             .class_by("is-pointed", move || is_pointed.get() && !self.uses_keys.get())
             .on("pointerdown", move |_: Event| is_pointed.set(true))
             .on("blur", move |_: Event| is_pointed.set(false))
@@ -147,7 +150,7 @@ impl Surface {
         ring.attr("aria-live", "polite").text_by(move || self.spoken.get())
     }
 
-    /// Scrolls until a point of the diagram is so many pixels inside the frame.
+    /// Scrolls until `point` is at least `margin` pixels inside the visible area.
     pub fn reveal(self, point: Point, margin: f64) {
         let Some(frame) = self.frame.try_get_value() else { return };
         let frame = frame.raw();
@@ -158,7 +161,7 @@ impl Surface {
     }
 }
 
-/// Sets the position of an overlay, as the custom properties `--x` and `--y`.
+/// Positions an overlay by setting the CSS custom properties `--x` and `--y`.
 pub fn put(overlay: &El, at: Point) {
     dom::set_style(overlay.raw(), "--x", &format!("{:.1}px", at.x));
     dom::set_style(overlay.raw(), "--y", &format!("{:.1}px", at.y));

@@ -1,4 +1,5 @@
-//! The playground's playback controls, its menu and its keys. The controls for a closer look are shown while it is paused.
+//! The playground's playback controls, menu and keyboard shortcuts. The timeline and other inspection
+//! controls appear only while it is paused.
 
 use lightcone_app::Dialog;
 use lightcone_app::play::{PlayMsg, Playground, SPEEDS, labels};
@@ -15,9 +16,9 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::shell::host::Request;
 
-/// The id of the button that plays and pauses.
+/// The element ID of the play/pause button.
 pub(super) const TOGGLE: &str = "play-toggle";
-/// A step of the timeline.
+/// The step size of the timeline slider.
 const NOTCH: Duration = Duration::millis(200);
 
 pub(super) fn bar(play: Play) -> El {
@@ -64,7 +65,7 @@ fn timeline(play: Play) -> El {
     let track = slider.clone();
     follow(move || {
         let [now, furthest] = notches.get();
-        // The maximum goes first, since the browser clamps the value to it.
+        // Set the maximum first, because the browser clamps the value to it.
         let time = labels::seconds(Duration(now * NOTCH.0));
         let track = track.clone().attrs(&[("max", &furthest.to_string()), ("aria-valuetext", &time)]);
         let _ = js_sys::Reflect::set(track.raw(), &"value".into(), &now.to_string().into());

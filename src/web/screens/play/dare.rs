@@ -1,4 +1,5 @@
-//! The headline above the stage: the dare in sight with the menu of all dares, or on a later visit what comes next.
+//! The headline above the playground. It shows the current dare (a short challenge) with a menu of all dares,
+//! or a returning user's next activity.
 
 use lightcone_app::next::Thing;
 use lightcone_app::play::{DareCard, Dares, PlayMsg, Playground};
@@ -14,16 +15,16 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::shell::next::{self, Next};
 
-/// The id of the button that lists the dares.
+/// The element ID of the button that opens the list of dares.
 const LIST: &str = "play-dares";
 
-/// What a visitor who has come back is to do next, unless that is a dare.
+/// The state of the greeting that suggests a returning user's next activity, unless that activity is a dare.
 #[derive(Clone, Copy)]
 pub(super) struct Welcome {
     pub next: Memo<Option<Next>>,
-    /// The same while it is the headline.
+    /// The suggested activity, or `None` while the greeting is hidden.
     pub shown: Memo<Option<Next>>,
-    /// Whether the visitor has chosen a dare, or has broken something.
+    /// Whether the user has chosen a dare or changed the simulation, which dismisses the greeting.
     stays: RwSignal<bool>,
 }
 
@@ -43,7 +44,7 @@ pub(super) fn welcome(play: Play, is_touched: Memo<bool>) -> Welcome {
     Welcome { next, shown, stays }
 }
 
-/// The greeting and the dare's card, of which one is shown.
+/// Builds the greeting for returning users and the current dare's card. Only one is visible at a time.
 pub(super) fn headlines(play: Play, Welcome { shown, stays, .. }: Welcome) -> [El; 2] {
     let greeting = move |next: Next| {
         let [stay, list] = dares(play, stays, button("link", || {}).text(say!("front.stay")));
@@ -62,7 +63,8 @@ pub(super) fn headlines(play: Play, Welcome { shown, stays, .. }: Welcome) -> [E
     [greeting, card(play, stays).has_by("hidden", move || shown.with(Option::is_some))]
 }
 
-/// The ways on from a dare that is met. A frame, a lecture and a visitor who has left the path go on with the dares.
+/// Builds the buttons for continuing after a completed dare. While dares remain, only the next dare is
+/// offered in an embedded page, in lecture mode, or if the user has left the learning path.
 fn ways_on(play: Play, dare: Option<Dare>, are_all_met: bool) -> Vec<El> {
     let (host, ended) = (play.host, dare.map(Thing::Dare));
     let to_dare = |class, msg| {
@@ -86,7 +88,7 @@ fn ways_on(play: Play, dare: Option<Dare>, are_all_met: bool) -> Vec<El> {
 fn card(play: Play, stays: RwSignal<bool>) -> El {
     let card = play.part(|state| state.dares().card(state.ledger()));
     let hinted = RwSignal::new(None);
-    // A hint is hidden when its dare changes or is met.
+    // The hint is hidden again when the dare changes or is completed.
     let state = move || card.with(|card| (card.number, card.is_met));
     let has_hint = move || hinted.get() == Some(state());
     let challenge = play.part(Playground::challenge);
@@ -110,7 +112,7 @@ fn card(play: Play, stays: RwSignal<bool>) -> El {
         .text(say!("playground.hint"));
     let met = Memo::new(move || card.with(|card| card.is_met.then_some((card.dare, card.are_all_met))));
     let is_day = play.part(Playground::is_day);
-    // One button leads through the day, so that it keeps the focus.
+    // Use one button for all phases of the day challenge, so that it keeps focus.
     let onward = play.part(|state| match (state.is_day(), state.ending()) {
         (false, _) => (PlayMsg::BeginDay(None), say!("playground.day.start")),
         (true, None) => (PlayMsg::EndDay, say!("playground.day.skip")),
@@ -151,7 +153,7 @@ fn card(play: Play, stays: RwSignal<bool>) -> El {
         })
 }
 
-/// A button with the menu of all dares.
+/// Attaches the menu of all dares to the button `opener`.
 fn dares(play: Play, stays: RwSignal<bool>, opener: El) -> [El; 2] {
     let item = move |(place, (text, is_met)): (usize, (String, bool))| {
         let name = format!("{}. {text}{}", place + 1, if is_met { " ✓" } else { "" });

@@ -1,4 +1,4 @@
-//! The end of the day: its scores, and the link for a friend.
+//! The results panel of the playground's day challenge, with the scores and a link to share.
 
 use lightcone_app::play::day::{BEST, Ending};
 use lightcone_app::play::{PlayMsg, Playground};
@@ -7,7 +7,7 @@ use super::{Play, bar, stage};
 use crate::kit::el::{El, button, el};
 use crate::kit::words::say;
 
-/// Adds it to the stage, for as long as the day stands at its end.
+/// Adds the results panel to `stage`. It is visible while the day challenge is at its end.
 pub(super) fn add_to(stage: El, play: Play) -> El {
     let ending = play.part(Playground::ending);
     stage.shows(move || Vec::from_iter(ending.get().map(|ending| panel(play, ending))))

@@ -1,4 +1,4 @@
-//! The row of order tiles with the last flips above it.
+//! The row of tiles that shows the shop's orders, with the latest switch changes marked above it.
 
 use lightcone_app::play::{FlipLabel, Tile, Tiles, labels};
 use lightcone_course::scenes::shop::Outcome;
@@ -10,11 +10,12 @@ use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
-/// The least width of a tile with its gap in pixels, and the least and the greatest number of slots.
+/// Minimum width of a tile including its gap, in pixels. `SLOTS` is the minimum and maximum number of tiles
+/// in the row.
 const SLOT: f64 = 38.0;
 const SLOTS: (usize, usize) = (6, 18);
 
-/// An outcome's name in the style sheet, and the sign on its tile.
+/// Returns the stylesheet name of an order's outcome, and the symbol for its tile.
 fn look(outcome: Outcome) -> (&'static str, &'static str) {
     match outcome {
         Outcome::Open => ("open", "…"),
@@ -26,7 +27,7 @@ fn look(outcome: Outcome) -> (&'static str, &'static str) {
     }
 }
 
-/// The row, and what it shows.
+/// Builds the row of order tiles. Returns the element and a memo of its contents.
 pub(super) fn tiles(play: Play) -> (El, Memo<Tiles>) {
     let row =
         el("div").class("play-tiles").attrs(&[("role", "group"), ("aria-label", say!("playground.orders"))]);
@@ -64,7 +65,8 @@ pub(super) fn tiles(play: Play) -> (El, Memo<Tiles>) {
     (row.shows(move || flips.with(|flips| flags(flips))), tiles)
 }
 
-/// A line before the first tile after each flip, and one row with their labels, which push each other aside.
+/// Builds a divider before the first order after each switch change, and one row of non-overlapping labels
+/// for the changes.
 fn flags(flips: &[FlipLabel]) -> Vec<El> {
     let sized = |part: El, name, slots: usize| {
         dom::set_style(part.raw(), name, &slots.to_string());

@@ -1,4 +1,4 @@
-//! The playground's two canvases: the world, and the lanes of one order.
+//! The playground's two canvases: the World view, and the space-time diagram of one shop order.
 
 use lightcone_app::play::{PlayMsg, Playground};
 use lightcone_diagram::exchange::{Diagram, Viewport};
@@ -14,12 +14,12 @@ use crate::kit::painter::Painter;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
-/// A tap loses the nearest message within so many pixels. Messages move fast, so it is generous.
+/// Radius within which a tap drops the nearest message, in pixels. It is large because messages move fast.
 const REACH: f64 = 110.0;
-/// Below this width an order's time runs down, in pixels.
+/// Width below which an order's diagram may be drawn vertically, in pixels.
 const NARROW: f64 = 480.0;
 
-/// A canvas, and the function that paints on it.
+/// Returns a new canvas and a function that paints a drawing on it.
 fn canvas(play: Play) -> (El, impl FnMut(&Drawing)) {
     let canvas = el("canvas").attr("aria-hidden", "true");
     let (raw, mut painter) = (canvas.cast::<HtmlCanvasElement>(), Painter::default());
@@ -40,7 +40,8 @@ pub(super) fn world(play: Play) -> El {
         }
     });
     let surface = frame.clone();
-    // The message is chosen at the press and lost at the release: a swipe that scrolls the page ends in `pointercancel`.
+    // Pick the message on press but drop it only on release, because a swipe that scrolls the page ends in
+    // `pointercancel`.
     let pressed = StoredValue::new(None);
     frame
         .child(canvas)
@@ -53,7 +54,7 @@ pub(super) fn world(play: Play) -> El {
             let nearest = nearest.filter(|(_, distance)| *distance <= REACH && event.button() == 0);
             pressed.set_value(nearest.map(|(message, _)| message));
         })
-        // It also follows `pointercancel`.
+        // `pointerleave` also fires after `pointercancel`.
         .on("pointerleave", move |_: MouseEvent| pressed.set_value(None))
         .on("pointerup", move |_: MouseEvent| {
             if let Some(message) = pressed.try_update_value(Option::take).flatten() {
@@ -120,7 +121,7 @@ fn put(overlay: &El, Point { x, y }: Point) {
     dom::set_style(overlay.raw(), "top", &format!("{y}px"));
 }
 
-/// The button on an event's dot.
+/// Builds the button that covers an event's marker and selects the event.
 fn target(play: Play, dot: RwSignal<(EventId, Point, String)>, selected: Memo<Option<EventId>>) -> El {
     let event = dot.get_untracked().0;
     let target = button("play-event", move || play.send(PlayMsg::Select(event)))
@@ -128,7 +129,7 @@ fn target(play: Play, dot: RwSignal<(EventId, Point, String)>, selected: Memo<Op
         .flag_by("aria-pressed", move || selected.get() == Some(event));
     let placed = target.clone();
     follow(move || put(&placed, dot.get().1));
-    // A long order scrolls along with its replay.
+    // Scroll a long diagram to follow its replay.
     if play.read(Playground::is_playing) {
         dom::reveal(target.raw().clone());
     }

@@ -1,4 +1,4 @@
-//! What Lightcone is, and the ways from the playground into the rest of it.
+//! The front page's introduction to Lightcone, and its links to the other screens.
 
 use lightcone_app::next::Thing;
 use lightcone_app::puzzle;
@@ -21,11 +21,11 @@ pub(super) fn pitch(host: Host) -> El {
         .child(link_to(host, &Route::Debris { is_lecture: false }.to_fragment()).text(say!("front.to-lab")))
 }
 
-/// Step, Draw and the course, below the stage.
+/// Builds the links to Step, Draw and the course that appear below the playground.
 pub(super) fn ways(host: Host, welcome: Welcome) -> El {
     let link = move |to: Route, name| link_to(host, &to.to_fragment()).text(name);
     let way = |to, name, says| el("div").child(el("h2").child(link(to, name))).child(el("p").text(says));
-    // A teacher's course begins on its map, and a visitor who has come back has the headline's button.
+    // A teacher's course starts at its map. A returning user already has a button in the headline.
     let way_in = move || match syllabus::core_path().next().filter(|_| !host.course.get().is_listed) {
         _ if welcome.next.with(Option::is_some) => None,
         Some(first) if next::is_done(host, Thing::Lesson(first.id)) => None,

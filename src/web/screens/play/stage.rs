@@ -1,4 +1,4 @@
-//! The playground's stage from top to bottom, and what can be done about its sentence.
+//! Assembles the playground's main area, including its caption and the actions that go with the caption.
 
 use lightcone_app::play::{Caption, Mood, PlayMsg, Playground, labels};
 use lightcone_app::titles;
@@ -12,7 +12,7 @@ use crate::kit::memo::Memo;
 use crate::kit::menu::{Item, menu_button};
 use crate::kit::words::say;
 
-/// The id of the button that closes an order.
+/// The element ID of the button that closes an order's detail view.
 const BACK: &str = "play-back";
 
 pub(super) fn stage(play: Play, is_open: Memo<bool>) -> El {
@@ -33,13 +33,13 @@ pub(super) fn stage(play: Play, is_open: Memo<bool>) -> El {
         .child(bar::bar(play))
 }
 
-/// Opens an order, and takes the focus along.
+/// Opens the detail view of a shop order and moves focus to it.
 pub(super) fn open(play: Play, number: u32) {
     play.send(PlayMsg::Open(number));
     focus(BACK);
 }
 
-/// Closes the order, whose controls go.
+/// Closes an order's detail view and moves focus to the play button, since the view's controls disappear.
 pub(super) fn close(play: Play) {
     play.send(PlayMsg::Close);
     focus(bar::TOGGLE);
@@ -53,7 +53,8 @@ pub(super) fn focus(id: &'static str) {
     });
 }
 
-/// The sentence, without the remark that follows it, is all that a screen reader announces while the run plays.
+/// Builds the caption. During playback, a screen reader announces only its main sentence, not the remark
+/// after it.
 fn sentence(play: Play, caption: Memo<Caption>, remark: Memo<Option<String>>, is_open: Memo<bool>) -> El {
     let mood = move || match caption.with(|caption| caption.mood) {
         Mood::Good => "good",
@@ -99,7 +100,7 @@ fn actions(play: Play, caption: Memo<Caption>) -> El {
         .shows(move || lesson.get().and_then(to_lesson).into_iter().collect())
 }
 
-/// Replays the sentence's order with the defence against its cause.
+/// Builds the button that replays the caption's order with the defence that counters its failure.
 fn again(play: Play, caption: Memo<Caption>) -> El {
     let cure = move || {
         if let Caption { order: Some(number), remedy: Some(defence), .. } = caption.get_untracked() {
@@ -113,7 +114,8 @@ fn again(play: Play, caption: Memo<Caption>) -> El {
         .text_by(move || remedy().map(name).unwrap_or_default())
 }
 
-/// The same while the cure is not named: a menu of all defences.
+/// Builds a menu for replaying the order with any defence. It is shown while the correct defence is not
+/// revealed.
 fn again_with_any(play: Play, caption: Memo<Caption>) -> [El; 2] {
     let used = play.part(|state| state.open_order().map(|order| (order.number, order.switches)));
     let item = |defence: Defence| {

@@ -1,4 +1,4 @@
-//! The eight assumptions and the eight defences. A phone shows one set of switches at a time.
+//! The switches for the eight assumptions and the eight defences. A phone shows one set at a time.
 
 use lightcone_app::play::{PlayMsg, Playground, labels};
 use lightcone_course::scenes::shop::{self, Defence, Flip, Switches};
@@ -12,7 +12,7 @@ use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
-/// The retry timeout is set in steps of this length, up to so many.
+/// Step size of the retry timeout slider, which has `TIMEOUT_STEPS` steps.
 const TIMEOUT_STEP: Duration = Duration::millis(500);
 const TIMEOUT_STEPS: u64 = 12;
 
@@ -83,7 +83,7 @@ fn switch(
         .child(el("span").child(el("b").text(name)).child(el("small").text(effect)))
 }
 
-/// A drag is one flip, when it ends.
+/// Builds the retry timeout slider. A drag is applied as a single change when it ends.
 fn timeout(play: Play, switches: Memo<Switches>) -> El {
     let steps = RwSignal::new(1);
     follow(move || steps.set(switches.get().timeout.0 / TIMEOUT_STEP.0));

@@ -1,4 +1,4 @@
-//! The menu beside the selection, and its field for a name or a label.
+//! The action menu beside the editor's selection, and its text field for a name or label.
 
 use lightcone_app::editor::{Action, Editor};
 use lightcone_diagram::lettered::Target;
@@ -13,7 +13,8 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::screens::draw::surface::put;
 
-/// How far the menu's middle is from the selection, in pixels: beyond the lane's stamps.
+/// Distance from the selection to the menu's centre, in pixels. It is large enough to clear the lane's
+/// timestamps.
 const DISTANCE: f64 = 80.0;
 
 impl Editing {
@@ -37,7 +38,8 @@ impl Editing {
         menu
     }
 
-    /// Below the selection, or above it at the lower edge. An arrow's ends stay uncovered, since they can be dragged.
+    /// Returns the menu's position: below the selection, or above it near the bottom edge. It leaves an
+    /// arrow's ends uncovered, because they can be dragged.
     fn menu_point(self) -> Option<Point> {
         let (target, layout) = (self.editor.with(Editor::selected)?, self.surface.layout()?);
         let at = layout.anchor(target)?;
@@ -82,7 +84,7 @@ impl Editing {
             dom::focus(&own);
             own.select();
         });
-        // A refused name leaves the field open.
+        // The field stays open if the name is rejected.
         let commit = move || {
             let is_open = self.asking.try_get_untracked().flatten().is_some();
             let is_done =

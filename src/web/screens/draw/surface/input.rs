@@ -1,4 +1,4 @@
-//! The pointer and the keys of a surface.
+//! Pointer and keyboard handling for an interactive event diagram.
 
 use std::rc::Rc;
 
@@ -12,7 +12,7 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, frame};
 
-/// How far a pointer may move and still tap, in pixels.
+/// Maximum pointer movement that still counts as a tap, in pixels.
 const MAX_TAP: f64 = 8.0;
 
 impl Surface {
@@ -45,12 +45,12 @@ impl Surface {
             .on("pointermove", on_pointer(Self::point))
             .on("pointerup", on_pointer(Self::release))
             .on("pointercancel", move |_: Event| self.cancel())
-            // The mouse events that follow a touch would take the focus from a field that the tap has opened.
+            // The mouse events that follow a touch would take focus from a field that the tap has opened.
             .on("mousedown", |event: Event| event.prevent_default())
-            // In a frame a touch may still become a swipe of the host page, until it has moved.
+            // In an iframe, a touch that has not moved yet may still turn out to scroll the host page.
             .on("touchstart", keep_from_scrolling(!frame::is_framed()))
             .on("touchmove", keep_from_scrolling(false))
-            // A tap's click would hit the menu that it has opened.
+            // The click that follows a tap would hit the menu that the tap has just opened.
             .on("touchend", |event: Event| {
                 if frame::is_framed() && event.cancelable() {
                     event.prevent_default();
@@ -77,12 +77,13 @@ impl Surface {
         (self.behaviour.get_value().on_gesture)(gesture);
     }
 
-    /// The layout that places refer to.
+    /// Returns the layout to use for hit testing: the one from the start of the current drag, or else the
+    /// displayed one.
     fn pointed(self) -> Option<Rc<Layout>> {
         self.hold.get_value().map(|hold| hold.layout).or_else(|| self.layout.get_untracked())
     }
 
-    /// Begins a drag without a press: the next tap, or Enter, ends it.
+    /// Starts a drag from `from` without a pointer press. The next tap or Enter completes it.
     pub fn pick_up(self, from: Place) {
         let Some(layout) = self.layout.get_untracked() else { return };
         self.hold.set_value(Some(Hold { from, pressed: None, layout }));
@@ -90,14 +91,15 @@ impl Surface {
         self.focus();
     }
 
-    /// Abandons the drag under way, if there is one.
+    /// Cancels the drag in progress, if any.
     pub fn cancel(self) {
         if self.hold.try_update_value(Option::take).flatten().is_some_and(|hold| hold.pressed.is_none()) {
             self.emit(Gesture::Cancel);
         }
     }
 
-    /// What the keyboard's cursor is at, if keys were used last.
+    /// Returns the position and element under the keyboard cursor, or `None` if the last input was not a key
+    /// or a drag is in progress.
     pub fn under_cursor(self) -> Option<Place> {
         let (cursor, layout) = (self.cursor.get_untracked(), self.layout.get_untracked()?);
         let is_arrow =
@@ -146,7 +148,7 @@ impl Surface {
         self.emit(if pressed.is_some() { Gesture::Tap(from) } else { Gesture::Drop(from, layout.place(at)) });
     }
 
-    /// Handles a key in lower case, and says whether it has a meaning here.
+    /// Handles a key, given by its lowercase name. Returns whether it was handled.
     fn key(self, key: &str) -> bool {
         let Some(layout) = self.pointed().filter(|layout| !layout.figure.lanes.is_empty()) else {
             return false;
@@ -195,7 +197,8 @@ impl Surface {
     }
 }
 
-/// A place on the arrow of the event at a place, near that event; or else near the head of the next arrow.
+/// Returns the cursor position for the "next arrow" key. From an event, it moves onto that event's arrow,
+/// near the event. Otherwise it moves near the head of the next arrow.
 fn next_arrow(layout: &Layout, from: Place) -> Place {
     let arrows = &layout.figure.arrows;
     let found = match from.target {
