@@ -1,7 +1,7 @@
-//! Which lines a call runs.
+//! Line coverage for interpreted calls.
 //!
-//! The text is read a second time, with an [`Ir::Mark`](crate::ir::Ir::Mark) around each statement and branch. An ordinary
-//! [`Program`] has no marks, and a mark takes no step.
+//! The source is compiled a second time, with an [`Ir::Mark`](crate::ir::Ir::Mark) around each statement and
+//! branch. An ordinary [`Program`] has no markers, and markers cost no steps.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -11,15 +11,15 @@ use proc_macro2::{TokenStream, TokenTree};
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::program::Program;
 
-/// A statement, a branch or a body in the text.
+/// The source range of a statement, branch or function body.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Region {
     pub(crate) start: Spot,
-    /// Exclusive.
+    /// The exclusive end of the source range.
     pub(crate) end: Spot,
 }
 
-/// A program whose calls record the regions that they enter.
+/// A program instrumented to record which source regions its calls execute.
 ///
 /// ```
 /// use lightcone_interpreter::{Recorder, Value};
@@ -31,18 +31,19 @@ pub struct Region {
 #[derive(Debug)]
 pub struct Recorder {
     program: Program,
-    /// Where each name, keyword, literal and `=>` begins, in order. An arm may have nothing but its arrow to skip.
+    /// The start of each identifier, keyword, literal and `=>`, in source order. `=>` is included because it
+    /// may be the only token of a skipped match arm.
     words: Vec<Spot>,
-    /// In characters.
+    /// The length of each source line, in characters.
     line_lengths: Vec<u32>,
 }
 
-/// What ran of a text.
+/// The parts of a program's source that were executed.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Coverage {
-    /// The lines, in order. Those with only brackets or comments are left out.
+    /// The numbers of the executed lines, in order, excluding lines with only brackets or comments.
     pub ran: Vec<u32>,
-    /// The parts of these lines that did not run, as line and columns.
+    /// The parts of executed lines that were skipped, as (line, column range) pairs.
     pub skipped: Vec<(u32, Range<u32>)>,
 }
 
@@ -53,10 +54,10 @@ impl Region {
 }
 
 impl Recorder {
-    /// Reads a text.
+    /// Compiles source code with coverage instrumentation.
     ///
     /// # Errors
-    /// As [`Program::read`].
+    /// Fails in the same cases as [`Program::read`].
     pub fn read(text: &str) -> Result<Self, Diagnostic> {
         let program = crate::check::read(text, true)?;
         let mut words = Vec::new();
@@ -69,13 +70,14 @@ impl Recorder {
         })
     }
 
-    /// The program, for [`Program::call_traced`].
+    /// Returns the instrumented program, for use with [`Program::call_traced`].
     #[must_use]
     pub fn program(&self) -> &Program {
         &self.program
     }
 
-    /// What the calls ran that entered these regions. A word has run if the innermost region around it was entered.
+    /// Computes line coverage from the regions that were entered. A token counts as executed if the innermost
+    /// region that contains it was entered.
     #[must_use]
     pub fn coverage(&self, entered: &[Region]) -> Coverage {
         let entered: BTreeSet<&Region> = entered.iter().collect();
@@ -107,7 +109,7 @@ impl Recorder {
         coverage
     }
 
-    /// The part of a line that a region covers.
+    /// Returns the columns of `line` that a region covers.
     fn columns(&self, Region { start, end }: &Region, line: u32) -> Range<u32> {
         let length = self.line_lengths.get(line as usize - 1).copied().unwrap_or(0);
         let first = if start.line == line { start.column } else { 1 };

@@ -1,4 +1,5 @@
-//! What a text declares: types, functions, constants; and which type has which trait.
+//! The types, functions and imports that a program declares, and queries about which traits a type
+//! implements.
 
 use std::collections::BTreeMap;
 
@@ -8,34 +9,34 @@ use crate::impls::{FROM, Impl};
 use crate::library::{self, Code, Signature};
 use crate::types::{Int, Name, Ty};
 
-/// A struct or an enum, the learner's or one of the standard library's.
+/// A struct or enum definition, from the learner's program or the standard library.
 #[derive(Clone, Debug)]
 pub(crate) struct Type {
     pub(crate) name: Name,
     pub(crate) at: Spot,
     pub(crate) generics: Vec<Name>,
     pub(crate) is_enum: bool,
-    /// A struct has one.
+    /// The variants of an enum. A struct has exactly one.
     pub(crate) variants: Vec<Variant>,
-    /// The variant that `Default` gives.
+    /// The index of the variant that `Default` returns.
     pub(crate) default: usize,
-    /// What stands in `derive`, and what it has by `impl`.
+    /// The traits that the type derives or implements.
     pub(crate) traits: Vec<Name>,
     pub(crate) written: Vec<Written>,
 }
 
-/// What [`Written::method`] calls the `fmt` of `Debug`.
+/// The value of [`Written::method`] for `Debug::fmt`, which distinguishes it from `Display::fmt`.
 pub(crate) const DEBUG: &str = "Debug::fmt";
 
-/// The method of a hand-written `PartialEq`, `PartialOrd`, `Ord`, `Debug` or `Display`.
+/// The method of a manual `PartialEq`, `PartialOrd`, `Ord`, `Debug` or `Display` implementation.
 #[derive(Clone, Debug)]
 pub(crate) struct Written {
     pub(crate) method: &'static str,
     pub(crate) function: u32,
     pub(crate) at: Spot,
-    /// What its `impl` calls the type's parameters.
+    /// The names of the type's parameters in this `impl`.
     pub(crate) generics: Vec<Name>,
-    /// What its `impl` asks of them.
+    /// The bounds of this `impl`, as (type, trait) pairs.
     pub(crate) bounds: Vec<(Ty, Ty)>,
 }
 
@@ -43,9 +44,9 @@ pub(crate) struct Written {
 pub(crate) struct Variant {
     pub(crate) name: Name,
     pub(crate) kind: Kind,
-    /// What `as` gives, and what a derived order compares.
+    /// The variant's discriminant, used by `as` casts and derived ordering.
     pub(crate) number: i128,
-    /// Those of a tuple are called `0`, `1` and so on.
+    /// The name and type of each field. Tuple fields are named `0`, `1` and so on.
     pub(crate) fields: Vec<(Name, Ty)>,
 }
 
@@ -61,13 +62,13 @@ impl Type {
         self.written.iter().find(|it| it.method == method)
     }
 
-    /// A field's type where the type is used with these arguments.
+    /// Substitutes the type arguments `args` into the type of a field.
     pub(crate) fn with(&self, field: &Ty, args: &[Ty]) -> Ty {
         fill(field, &self.generics, args)
     }
 }
 
-/// The type with arguments in place of its parameters.
+/// Replaces the type parameters `generics` in `ty` with `args`.
 pub(crate) fn fill(ty: &Ty, generics: &[Name], args: &[Ty]) -> Ty {
     if generics.is_empty() {
         return ty.clone();
@@ -84,27 +85,27 @@ fn mentions(ty: &Ty, names: &[Name]) -> bool {
     ty.any(&mut |part| matches!(part, Ty::Named(name, _) if names.contains(name)))
 }
 
-/// All that is declared.
+/// All types, functions, imports and trait implementations of a program.
 #[derive(Debug, Default)]
 pub(crate) struct Declarations {
     pub(crate) types: BTreeMap<Name, Type>,
-    /// Functions that belong to a type, by both names; free ones have no type.
+    /// The functions, keyed by (type name, function name). Free functions have an empty type name.
     pub(crate) functions: BTreeMap<(Name, Name), Signature>,
-    /// What `use` brought in, outside of functions.
+    /// The top-level `use` declarations.
     pub(crate) imports: Imports,
-    /// The types that are not ordered or compared part by part, or have a field that is not.
+    /// The types with non-structural ordering or equality, and the types that contain them.
     pub(crate) ordered: Vec<Name>,
-    /// Those of them that have a hand-written `PartialEq`, or a field with one.
+    /// The types with a manual `PartialEq`, and the types that contain them.
     pub(crate) equated: Vec<Name>,
     pub(crate) impls: Vec<Impl>,
 }
 
-/// What `use` brought in.
+/// The names imported by `use` declarations.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Imports {
-    /// Where a name leads.
+    /// The full path of each imported name.
     pub(crate) names: BTreeMap<String, Vec<String>>,
-    /// Enums whose variants can be named by themselves.
+    /// The enums and modules imported with `::*`.
     pub(crate) globs: Vec<String>,
 }
 
@@ -135,7 +136,7 @@ impl Imports {
 }
 
 impl Declarations {
-    /// What every program knows.
+    /// Creates the declarations of the built-in types, such as `Option` and `Result`.
     pub(crate) fn new() -> Self {
         let generic = |names: &[&str]| names.iter().map(|name| Name::from(*name)).collect::<Vec<_>>();
         let holds = |name: &str, of: Option<&str>| Variant {
@@ -172,28 +173,28 @@ impl Declarations {
         Self { types, ..Self::default() }
     }
 
-    /// The hand-written method of what stands behind a type's references.
+    /// Looks up a manually implemented trait method for `ty`, after removing any references.
     pub(crate) fn written(&self, ty: &Ty, method: &str) -> Option<&Written> {
         let Ty::Named(name, _) = ty.pointee() else { return None };
         self.types.get(name)?.written(method)
     }
 
-    /// Whether the order of a type's values depends on more than their parts.
+    /// Returns whether values of `ty` need a custom ordering rather than a structural comparison.
     pub(crate) fn has_own_order(&self, ty: &Ty) -> bool {
         mentions(ty, &self.ordered)
     }
 
-    /// The same for their equality.
+    /// Returns whether comparing values of `ty` for equality may involve a manual `PartialEq`.
     pub(crate) fn has_own_equality(&self, ty: &Ty) -> bool {
         mentions(ty, &self.equated)
     }
 
-    /// Whether the program declares this type.
+    /// Returns whether the type is defined in the learner's program.
     pub(crate) fn is_own(&self, ty: &Ty) -> bool {
         matches!(ty, Ty::Named(name, _) if self.types.get(name).is_some_and(|own| own.at.line > 0))
     }
 
-    /// Fills in `ordered` and `equated`, once all is declared.
+    /// Computes `ordered` and `equated`. Must be called after all items are declared.
     pub(crate) fn find_ordered(&mut self) {
         self.equated = self.containing(|ty| ty.written("eq").is_some());
         self.ordered = self.containing(|ty| {
@@ -203,7 +204,7 @@ impl Declarations {
         });
     }
 
-    /// The types that pass a test, or have a field that may.
+    /// Returns the types that satisfy `test`, or may contain a type that does.
     fn containing(&self, test: fn(&Type) -> bool) -> Vec<Name> {
         let mut found = Vec::new();
         loop {
@@ -222,11 +223,11 @@ impl Declarations {
         }
     }
 
-    /// A function of the learner's by its path, as `Lamport::tick`.
+    /// Looks up a user-defined function by its path, such as `Lamport::tick`.
     pub(crate) fn function(&self, path: &str) -> Option<&Signature> {
         let colons = path.as_bytes().windows(2).rposition(|it| it == b"::");
         let (of, name) = colons.map_or(("", path), |at| (&path[..at], &path[at + 2..]));
-        // There are few of them, and making a key would cost two allocations on every call.
+        // Search linearly: there are few functions, and building a key would cost two allocations per call.
         self.functions
             .iter()
             .find(|(key, _)| *key.1 == *name && *key.0 == *of)
@@ -240,7 +241,7 @@ impl Declarations {
         }
     }
 
-    /// The learner's own `Default` of a type.
+    /// Returns the `default` function of a type's manual `impl Default`, if it has one.
     pub(crate) fn default_of(&self, name: &Name) -> Option<&Signature> {
         let own = self.types.get(name)?;
         if own.traits.iter().any(|it| &**it == "impl Default") {
@@ -250,7 +251,7 @@ impl Declarations {
         }
     }
 
-    /// What a type has under this name, without following references.
+    /// Looks up a method or associated function of `ty`, without dereferencing.
     pub(crate) fn method(&self, ty: &Ty, name: &str) -> Option<&Signature> {
         let blocks: &[&str] = match ty {
             Ty::Int(Int::U128) => &["Any"],
@@ -273,12 +274,12 @@ impl Declarations {
                 if let Some(own) = self.functions.get(&(of.clone(), name.into())) {
                     return Some(own);
                 }
-                // A range is copied and compared as an iterator.
+                // Ranges get only cloning from the common methods. They are compared as iterators.
                 let is_any = !of.starts_with("Range") || matches!(name, "clone" | "to_owned" | "clone_from");
                 return library::find(of, name).or_else(|| library::find("Any", name).filter(|_| is_any));
             }
             Ty::Fn(..) | Ty::Never => &[],
-            // A number of which the kind is not known yet has what every type has.
+            // An integer of unknown type has only the methods common to all types.
             Ty::Var(_) => &["Any"],
             Ty::Str => &["str", "Any"],
             Ty::Tuple(_) | Ty::Param(_) => &["Any"],
@@ -286,7 +287,8 @@ impl Declarations {
         blocks.iter().find_map(|block| library::find(block, name))
     }
 
-    /// Whether a type has a trait. `params` are the traits of type parameters. What is not known yet has all.
+    /// Returns whether `ty` implements the trait `of`. `params` lists the bounds of the type parameters in
+    /// scope. Types that are not yet inferred are assumed to implement the trait.
     pub(crate) fn has(&self, ty: &Ty, of: &str, params: &[(Name, Name)]) -> bool {
         let each = |parts: &[Ty]| parts.iter().all(|part| self.has(part, of, params));
         if ty.as_member().is_some() {
@@ -363,7 +365,8 @@ impl Declarations {
         }
     }
 
-    /// The hand-written `Display`, `Debug` or `PartialEq` of a type, whose own bounds replace those of a `derive`.
+    /// Returns a type's manual `Display`, `Debug` or `PartialEq` implementation, whose bounds apply instead
+    /// of a derive's.
     fn written_for(&self, name: &str, of: &str) -> Option<&Written> {
         let method = match of {
             "Display" => "fmt",
@@ -374,7 +377,7 @@ impl Declarations {
         self.types.get(name)?.written(method)
     }
 
-    /// Whether `into` leads from one type to the other, as far as it is known here.
+    /// Returns whether the interpreter supports an `into` conversion from `from` to `to`.
     pub(crate) fn converts(&self, from: &Ty, to: &Ty) -> bool {
         if from == to || self.find_impl(FROM, &[to.clone(), from.clone()]).is_some() {
             return true;
@@ -385,7 +388,7 @@ impl Declarations {
                 let is_sized = |int: Int| matches!(int, Int::Usize | Int::Isize);
                 match (is_sized(*from), is_sized(*to)) {
                     (true, _) => false,
-                    // What is sure on every machine: 16 bits.
+                    // `usize` and `isize` are only guaranteed to have 16 bits.
                     (false, true) => {
                         from.bits() < 16 && (to.is_signed() || !from.is_signed())
                             || from.bits() == 16 && from.is_signed() == to.is_signed()
@@ -406,7 +409,8 @@ impl Declarations {
         }
     }
 
-    /// What `for` gets from a value of this type, and the conversion that starts it.
+    /// Returns the item type when iterating over `ty`, and the name of the conversion that creates the
+    /// iterator.
     pub(crate) fn items(&self, ty: &Ty) -> Option<(Ty, &'static str)> {
         let of = |ty: &Ty| match ty {
             Ty::Array(of, _) | Ty::Slice(of) => Some((**of).clone()),

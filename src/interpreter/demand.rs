@@ -1,4 +1,4 @@
-//! What whoever calls a program needs it to have, compared with what it has.
+//! Checks that a program defines the types and functions that its caller requires.
 
 use crate::declarations::Declarations;
 use crate::diagnostic::{Diagnostic, Spot};
@@ -52,7 +52,7 @@ pub(crate) fn demand(world: &Declarations, expected: &str) -> Result<(), Diagnos
         let path = if of.is_empty() { name.to_string() } else { format!("{of}::{name}") };
         let line = show(wanted);
         let Some(found) = world.functions.get(&(of.clone(), name.clone())) else {
-            // A derived `Default` is as good as one that is written.
+            // A derived `Default` is as good as a manual one.
             let is_derived = &**name == "default" && world.has(&Ty::named(of, []), "Default", &[]);
             if is_derived {
                 continue;
@@ -65,7 +65,7 @@ pub(crate) fn demand(world: &Declarations, expected: &str) -> Result<(), Diagnos
             };
             return Err(Diagnostic::reading(at, what).help(format!("it is called as `{line}`")));
         };
-        // Whether a function changes what it is called on is its own business.
+        // Accept both `&self` and `&mut self`.
         let bare = |ty: &Ty| if let Ty::Ref(_, to) = ty { Ty::Ref(false, to.clone()) } else { ty.clone() };
         let receiver = |it: &Signature| it.params.first().filter(|_| it.has_self).map(bare);
         let rest = |it: &Signature| it.params[usize::from(it.has_self)..].to_vec();
@@ -77,7 +77,7 @@ pub(crate) fn demand(world: &Declarations, expected: &str) -> Result<(), Diagnos
     Ok(())
 }
 
-/// A signature as one writes it.
+/// Formats a signature in Rust syntax, without parameter names.
 fn show(of: &Signature) -> String {
     let this = of.on.as_ref();
     let params = of.params.iter().enumerate().map(|(place, ty)| match (place, ty) {

@@ -1,15 +1,15 @@
-//! What is wrong with a learner's text: where, what, and a way out.
+//! Errors in a learner's program, with a position, a message and a suggested fix.
 
 use std::fmt;
 
 use crate::text::shown;
 
-/// A place in the text, both counted from 1. 0 stands for "no place in particular".
+/// A source position with a 1-based line and column. Zero means that there is no specific position.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Spot {
-    /// The line.
+    /// The 1-based line number.
     pub line: u32,
-    /// The character of the line.
+    /// The 1-based column, counted in characters.
     pub column: u32,
 }
 
@@ -20,41 +20,41 @@ impl From<proc_macro2::Span> for Spot {
     }
 }
 
-/// When it went wrong.
+/// The kind of a diagnostic: a compile error, a run-time error or an exceeded limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum When {
-    /// Before anything ran: `rustc` refuses it as well, or the interpreter does not know it.
+    /// A compile error: either `rustc` would also reject the code, or the interpreter does not support it.
     Reading,
-    /// While it ran: the compiled program would panic at this place, or it came to no end.
+    /// A run-time error: the compiled program would panic here, or did not terminate.
     Running,
-    /// It needed more steps than one call is given here. The compiled program might go on.
+    /// The call exceeded the interpreter's step limit. The compiled program might continue.
     Spent,
-    /// It needed more calls within calls than there are here. The compiled program might go on.
+    /// The call exceeded the interpreter's call depth limit. The compiled program might continue.
     Deep,
-    /// It kept more values than there is room for here. The compiled program might go on.
+    /// The call exceeded the interpreter's memory limit. The compiled program might continue.
     Full,
-    /// It met a gap that is still to be filled: not wrong, but not written yet.
+    /// Execution reached a placeholder such as `todo!()`, so the code is unfinished rather than wrong.
     Unwritten,
 }
 
 impl When {
-    /// Whether a limit of the interpreter was reached, so that the compiled program might go on.
+    /// Returns whether an interpreter limit was exceeded, in which case the compiled program might continue.
     #[must_use]
     pub fn is_limit(self) -> bool {
         matches!(self, Self::Spent | Self::Deep | Self::Full)
     }
 }
 
-/// One mistake, told as rustc tells it where rustc has words for it.
+/// An error in a learner's program, using `rustc`'s wording where possible.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Diagnostic {
-    /// Where.
+    /// The source position of the error.
     pub at: Spot,
-    /// When it shows.
+    /// The kind of error, such as a compile error or a panic.
     pub when: When,
-    /// What is wrong, without a full stop.
+    /// The error message, without a final full stop.
     pub what: String,
-    /// A way out, or nothing.
+    /// A suggested fix, or an empty string.
     pub help: String,
 }
 
@@ -63,7 +63,7 @@ impl Diagnostic {
         Self { at: at.into(), when: When::Reading, what: shown(&what.into()), help: String::new() }
     }
 
-    /// Refuses what may well be valid Rust.
+    /// Creates an error for code that the interpreter does not support, although it may be valid Rust.
     pub(crate) fn unsupported(at: impl Into<Spot>, what: &str, help: &str) -> Self {
         Self::reading(at, format!("{what} isn't known here")).help(help)
     }
@@ -89,7 +89,8 @@ impl Diagnostic {
         self
     }
 
-    /// The fault as lines for a terminal: the place, the line of `text` with a mark below it, and the way out.
+    /// Formats the diagnostic for a terminal: the message, the source line from `text` with a caret below it,
+    /// and the help.
     #[must_use]
     pub fn show(&self, text: &str) -> String {
         let mut shown = format!("{self}\n");

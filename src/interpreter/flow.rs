@@ -1,9 +1,10 @@
-//! Moves and borrows: what was moved away is not used again, and what is lent is not changed as long as the reference is
-//! needed.
+//! The borrow checker: a moved value must not be used again, and a borrowed value must not be changed while
+//! the reference is live.
 //!
-//! The rule is the one that `rustc` has had since 2018 (RFC 2094, non-lexical lifetimes), worked out as a set of loans for
-//! each variable at each point. Where `rustc` follows lifetimes that a text writes down, this is the milder of the two.
-//! It does not tell apart the references within one value: an error that rests on such a loan is reported as unsupported.
+//! It follows `rustc`'s non-lexical lifetimes (RFC 2094), computed as a set of *loans* (borrows) for each
+//! variable at each program point. It is more permissive than `rustc` about explicit lifetimes. It does not
+//! distinguish between the references inside one value, so an error that depends on such a loan is reported
+//! as unsupported.
 
 mod ends;
 mod graph;
@@ -20,7 +21,7 @@ use graph::{Graph, Path, Stays, Step, Var, Way};
 
 pub(crate) use graph::{Holds, named_fields};
 
-/// Looks at a function and at all closures in it.
+/// Borrow-checks a function and all closures inside it.
 pub(crate) fn check(of: &Function, lambdas: &[Lambda], world: &Declarations) -> Result<(), Diagnostic> {
     let Err(fault) = check_with(of, lambdas, world, false) else { return Ok(()) };
     check_with(of, lambdas, world, true)?;
@@ -65,20 +66,20 @@ fn look(
     Ok(())
 }
 
-/// What is known at one point.
+/// The borrow checker's dataflow state at one program point.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct State {
-    /// Places that may be empty by now, and where they were moved away.
+    /// The places that may have been moved out of, each with the position of the move.
     moved: BTreeMap<Path, Spot>,
-    /// Variables that may have a value by now, and those that may have none, of those that get it late.
+    /// The variables that may have been assigned. `unset` holds those that may still be uninitialised.
     set: BTreeSet<Var>,
     unset: BTreeSet<Var>,
-    /// Which loans a variable may hold.
+    /// The indices of the loans that each variable may hold.
     held: BTreeMap<Var, BTreeSet<usize>>,
 }
 
 impl State {
-    /// Takes in what is known on another way to the same point; says whether that was new.
+    /// Merges the state from another control-flow path, and returns whether anything changed.
     fn join(&mut self, other: &Self) -> bool {
         let size = |state: &Self| {
             let held = state.held.values().map(BTreeSet::len).sum::<usize>();
@@ -111,11 +112,12 @@ impl State {
 
 struct Flow<'g, 'a> {
     graph: &'g Graph<'a>,
-    /// The closure whose body this is: what stands outside of it is there.
+    /// The closure being checked, or `None` for a function. Variables outside a closure are treated as
+    /// initialised.
     inside: Option<&'a Lambda>,
 }
 
-/// What is done to a place.
+/// The kind of access to a place.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Deed {
     Read,
@@ -155,7 +157,7 @@ impl Flow<'_, '_> {
             }
         }
         for (block, state) in states.into_iter().enumerate() {
-            // What is never reached is never wrong.
+            // Unreachable code is not checked.
             let Some(mut state) = state else { continue };
             let after = self.live_after(block, &live);
             for (step, live) in blocks[block].steps.iter().zip(&after) {
@@ -166,13 +168,13 @@ impl Flow<'_, '_> {
         Ok(())
     }
 
-    /// What is known after a step.
+    /// Updates `state` with the effect of one step.
     fn step(&self, state: &mut State, step: &Step) {
         match step {
             Step::Copy(path, into, _) => state.hold(*into, self.held_at(state, path)),
             Step::Move(path, into, at) => {
                 state.hold(*into, self.held_at(state, path));
-                // A constant has no slot, and is made anew for each use.
+                // A constant has no slot, and is recreated for each use.
                 if path.root < self.graph.slots.len() {
                     state.moved.insert(path.clone(), *at);
                 }
@@ -193,7 +195,7 @@ impl Flow<'_, '_> {
                     {
                         held.clear();
                     }
-                    // `rest = &mut rest[1..]`: the variable no longer leads to what was lent through it.
+                    // Reassigning a reference, as in `rest = &mut rest[1..]`, ends the loans made through it.
                     let stays = |loan: &usize| {
                         let loan = &self.graph.loans[*loan];
                         loan.of.root != path.root
@@ -241,7 +243,7 @@ impl Flow<'_, '_> {
                 }
                 state.hold(*into, held);
                 state.moved.retain(|moved, _| moved.root != *into);
-                // `list.push(&x)`: from now on the list holds what `x` lent.
+                // After `list.push(&x)`, the list holds the loan of `x`.
                 let poured: BTreeSet<usize> = pours.iter().flat_map(|var| state.of(*var)).collect();
                 if poured.is_empty() {
                     return;
@@ -255,7 +257,8 @@ impl Flow<'_, '_> {
             }
             Step::Put(..) | Step::Use(_) | Step::Return(_) => {}
             Step::End(slots) => {
-                // Whoever needs it later was told; in the next round it is something new.
+                // Any later use is reported separately. In the next loop iteration, these slots are new
+                // variables.
                 for held in state.held.values_mut() {
                     held.retain(|loan| !ends::is_ended(&self.graph.loans[*loan], slots));
                 }
@@ -269,7 +272,8 @@ impl Flow<'_, '_> {
         }
     }
 
-    /// What the value at a place holds: nothing if it is a number or the like.
+    /// Returns the loans that the value at `path` may hold. Types without references, such as integers, hold
+    /// none.
     fn held_at(&self, state: &State, path: &Path) -> BTreeSet<usize> {
         let Some(slot) = self.slot(path.root) else { return state.of(path.root) };
         let mut ty = slot.ty.clone();
@@ -281,16 +285,17 @@ impl Flow<'_, '_> {
                 (Way::Part(part), Ty::Tuple(parts)) => {
                     parts.get(usize::from(*part)).cloned().unwrap_or(Ty::Never)
                 }
-                // Of all else it is enough to know whether the whole can refer to something.
+                // For other types, it is enough to know whether the whole value can hold a reference.
                 _ => break,
             };
         }
-        // A reference that is copied from behind another outlives that one.
+        // A reference copied from behind another reference can outlive that one.
         let is_inner = self.graph.is_lenient && path.way.contains(&Way::Deref);
         if !is_inner && ty.any(&mut can_lend) { state.of(path.root) } else { BTreeSet::new() }
     }
 
-    /// Whether a value of this type may hold a loan. Any of the learner's types may, once one has a reference in a field.
+    /// Returns whether a value of this type may hold a loan. If any user-defined type has a reference field,
+    /// all of them are assumed to.
     fn can_borrow(&self, ty: &Ty) -> bool {
         let types = &self.graph.world.types;
         let is_own = |part: &Ty| matches!(part, Ty::Named(name, _) if types.get(name).is_some_and(|own| own.at.line > 0));
@@ -311,14 +316,15 @@ impl Flow<'_, '_> {
         self.graph.slots.get(var)
     }
 
-    /// Looks for a mistake in a step; `state` is what is known before it, `live` what is needed after it.
+    /// Checks one step for move and borrow errors, given the `state` before it and the variables `live` after
+    /// it.
     fn judge(&self, state: &State, step: &Step, live: &BTreeSet<Var>) -> Result<(), Diagnostic> {
         match step {
             Step::Copy(path, into, at) => self.touch(state, path, (Deed::Read, *at), live, &[*into]),
             Step::Move(path, into, at) => self.touch(state, path, (Deed::Move, *at), live, &[*into]),
             Step::Lend(loan, into) => {
                 let loan = &self.graph.loans[*loan];
-                // A receiver is only read until the call begins.
+                // Two-phase borrow: a receiver is only borrowed as shared until the call starts.
                 let touch = |deed| self.touch(state, &loan.of, (deed, loan.at), live, &[*into]);
                 if loan.is_mutable && (!loan.is_later || touch(Deed::Borrow).is_err()) {
                     return touch(Deed::BorrowMutably);
@@ -352,7 +358,7 @@ impl Flow<'_, '_> {
         }
     }
 
-    /// A variable without `mut` gets its value once.
+    /// Checks that a variable declared without `mut` is assigned at most once.
     fn set_once(&self, state: &State, var: Var, at: Spot) -> Result<(), Diagnostic> {
         match self.slot(var) {
             Some(slot) if slot.is_late && !slot.is_mutable && state.set.contains(&var) => {
@@ -364,7 +370,8 @@ impl Flow<'_, '_> {
         }
     }
 
-    /// Whether a place may be read, lent, changed or emptied now. What the variables in `done` held before is over.
+    /// Checks that a place may be read, borrowed, assigned or moved in the current state. Loans held by the
+    /// variables in `done` are ignored.
     fn touch(
         &self,
         state: &State,
@@ -384,7 +391,7 @@ impl Flow<'_, '_> {
         let empties = |moved: &Path| {
             let is_part = path.root == moved.root
                 && (path.way.starts_with(&moved.way) || moved.way.starts_with(&path.way));
-            // A new value may be put where one was moved away.
+            // A moved place may be assigned a new value.
             is_part && (deed != Deed::Assign || moved.way.len() < path.way.len())
         };
         if let Some((moved, from)) = state.moved.iter().find(|(moved, _)| empties(moved)) {
@@ -475,12 +482,12 @@ struct Loaned {
     is_mutable: bool,
 }
 
-/// Whether values of this type of the standard library refer to what they were made of.
+/// Returns whether this standard library type borrows from its source, as iterators and map entries do.
 pub(crate) fn is_lazy(name: &str) -> bool {
     matches!(name, "Iter" | ENTRY | OCCUPIED | VACANT)
 }
 
-/// Whether a value of this type, by itself, can refer to something.
+/// Returns whether a type can hold a borrow directly, ignoring its fields and type arguments.
 fn can_lend(ty: &Ty) -> bool {
     match ty {
         Ty::Ref(..) | Ty::Fn(..) => true,
@@ -489,7 +496,8 @@ fn can_lend(ty: &Ty) -> bool {
     }
 }
 
-/// Whether values of this type can refer to something, iterators apart.
+/// Returns whether a type, or the type that it points to, can store references. Iterators and map entries do
+/// not count.
 fn keeps_references(ty: &Ty) -> bool {
     match ty {
         Ty::Named(name, _) if is_lazy(name) => false,
@@ -498,7 +506,7 @@ fn keeps_references(ty: &Ty) -> bool {
     }
 }
 
-/// Whether a deed harms a reference that is still needed.
+/// Returns whether an access to `path` conflicts with a live loan.
 fn clashes(path: &Path, deed: Deed, loan: &graph::Loan) -> bool {
     let is_mutable = loan.is_mutable && !loan.is_later;
     if path.root != loan.of.root || !is_mutable && matches!(deed, Deed::Read | Deed::Borrow) {
@@ -509,7 +517,7 @@ fn clashes(path: &Path, deed: Deed, loan: &graph::Loan) -> bool {
     if !common {
         return false;
     }
-    // What lies behind a reference is not touched by changing which reference it is.
+    // Reassigning or moving a reference does not affect the data that it points to.
     let behind = there.get(here.len()..).unwrap_or(&[]);
     !(matches!(deed, Deed::Assign | Deed::Move) && behind.contains(&Way::Deref))
 }

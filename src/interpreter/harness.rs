@@ -1,7 +1,7 @@
 //! Runs the learner's `#[test]` functions.
 //!
-//! Each test is checked as a program of its own, so one that the interpreter refuses affects neither the other tests nor the
-//! rest of the text. The helpers and imports of its module become statements of its body.
+//! Each test is compiled as a separate program, so a test that the interpreter rejects affects neither the
+//! other tests nor the rest of the code. The helpers and imports of its module are inserted into its body.
 
 use syn::{Item, ItemFn, Stmt, UseTree};
 
@@ -9,35 +9,36 @@ use crate::diagnostic::{Diagnostic, Spot};
 use crate::items::is_test;
 use crate::value::Value;
 
-/// How many tests of a text are run.
+/// Maximum number of tests run for one program.
 const MAX_TESTS: usize = 32;
 
-/// The name under which a test is called. Its own may be that of a function that it tests.
+/// The name given to the test being run, since its own name may clash with the function that it tests.
 const ENTRY: &str = "__test";
 
-/// One `#[test]` function and how it went.
+/// The result of one `#[test]` function.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tested {
-    /// The function's name.
+    /// The name of the test function.
     pub name: String,
-    /// How it went.
+    /// Whether the test passed, failed or was not run.
     pub outcome: Outcome,
-    /// The lines that it printed.
+    /// The lines that the test printed.
     pub printed: Vec<String>,
 }
 
-/// How a test went.
+/// The outcome of a learner's test.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// `cargo test` would pass it.
+    /// The test passed, as it would under `cargo test`.
     Passed,
-    /// `cargo test` would fail it.
+    /// The test failed, as it would under `cargo test`.
     Failed(Diagnostic),
-    /// It is ignored or refused, or it reached a limit of the interpreter.
+    /// The test was ignored, was rejected by the interpreter, or exceeded one of its limits.
     NotRun(Diagnostic),
 }
 
-/// Runs the tests of a text, in their order. A text that cannot be parsed has none.
+/// Runs the `#[test]` functions of a program in source order. Returns no results if the source cannot be
+/// parsed.
 #[must_use]
 pub fn run_tests(text: &str) -> Vec<Tested> {
     let mut tested = Vec::new();
@@ -54,7 +55,7 @@ fn attribute<'a>(attrs: &'a [syn::Attribute], name: &str) -> Option<&'a syn::Att
     attrs.iter().find(|attr| attr.path().is_ident(name))
 }
 
-/// Runs the tests among `items`. `helpers` are those of the modules around them.
+/// Runs the tests in `items` and its submodules. `helpers` holds the helper items of the enclosing modules.
 fn run_module(rest: &[&Item], items: &[&Item], mut helpers: Vec<Item>, tested: &mut Vec<Tested>) {
     helpers.extend(items.iter().copied().filter_map(helper));
     for item in items {
@@ -75,7 +76,8 @@ fn run_module(rest: &[&Item], items: &[&Item], mut helpers: Vec<Item>, tested: &
     }
 }
 
-/// An item as the tests beside it need it. What `use super::…` names is in scope already.
+/// Adapts a test module's item for insertion into a test's body. Returns `None` for tests, modules, and
+/// `use super::…` imports that are already in scope.
 fn helper(item: &Item) -> Option<Item> {
     match item {
         Item::Mod(_) => None,
@@ -91,7 +93,7 @@ fn helper(item: &Item) -> Option<Item> {
     }
 }
 
-/// Why a test is not run at all, after so many others.
+/// Returns the reason for skipping a test, if any. `before` is the number of preceding tests.
 fn refusal(test: &ItemFn, before: usize) -> Option<String> {
     if attribute(&test.attrs, "ignore").is_some() {
         Some("it is marked `ignore`".to_owned())
@@ -102,7 +104,7 @@ fn refusal(test: &ItemFn, before: usize) -> Option<String> {
     }
 }
 
-/// Tests that stand in an `impl`, where `rustc` refuses them.
+/// Reports tests inside an `impl` block as not run, since `rustc` rejects them.
 fn misplaced(item: &Item) -> impl Iterator<Item = Tested> {
     let parts = if let Item::Impl(block) = item { block.items.as_slice() } else { &[] };
     parts.iter().filter_map(|part| {
@@ -117,7 +119,7 @@ fn misplaced(item: &Item) -> impl Iterator<Item = Tested> {
     })
 }
 
-/// The text without its tests, and one test as the function [`ENTRY`].
+/// Builds a program from the non-test items and one test, renamed to [`ENTRY`].
 fn program_of(test: &ItemFn, rest: &[&Item], helpers: &[Item]) -> syn::File {
     let mut entry = ItemFn { attrs: Vec::new(), ..test.clone() };
     entry.sig.ident = syn::Ident::new(ENTRY, test.sig.ident.span());
@@ -148,7 +150,8 @@ fn run(file: &syn::File, test: &ItemFn, printed: &mut Vec<String>) -> Outcome {
     }
 }
 
-/// What `should_panic` expects in the panic's message; empty for any.
+/// Returns the substring that `#[should_panic]` expects in the panic message, or an empty string for any
+/// panic.
 fn expected(attr: &syn::Attribute) -> String {
     let pair = attr.meta.require_name_value().cloned().or_else(|_| attr.parse_args::<syn::MetaNameValue>());
     match pair.map(|pair| pair.value) {

@@ -1,4 +1,5 @@
-//! Texts with values in them, as `panic!("{x} of {:?}", list)`. Here they are read; `machine::words` fills them in.
+//! Type checking of formatting macros, such as `panic!("{x} of {:?}", list)`. `machine::words` does the
+//! formatting at run time.
 
 use syn::Expr;
 use syn::parse::ParseStream;
@@ -14,7 +15,8 @@ use crate::types::{Int, Ty};
 use crate::value::Value;
 
 impl Checker<'_> {
-    /// The pieces of a text, and its values. `is_value` says that the program gets to see the text.
+    /// Checks a format string and its arguments. Returns the string's pieces, and the arguments as a tuple.
+    /// `is_value` means that the program can observe the result.
     pub(super) fn template(
         &mut self,
         parts: &[Expr],
@@ -57,7 +59,7 @@ impl Checker<'_> {
         Ok((pieces, Typed { ir: Ir::List(values), ty: Ty::Tuple(types) }))
     }
 
-    /// Calls a function of `machine::words` with a template.
+    /// Stores a parsed format string, and builds a call to the formatting function `code`.
     fn fill(&mut self, code: Native, pieces: Vec<Piece>, values: Typed, gives: Ty, at: Spot) -> Typed {
         let site = Site { holds: Holds::Nothing, ..self.site(at, &values.ty, &gives, "template") };
         let number = Ir::Const(Value::Int(self.made.templates.len() as i128));
@@ -65,7 +67,8 @@ impl Checker<'_> {
         Typed { ir: Ir::Native(code, vec![number, values.ir], Box::new(site)), ty: gives }
     }
 
-    /// A template with `end` behind it. A line may be empty.
+    /// Checks a format string and appends `end`. The format string is optional if `end` is not empty, as in
+    /// `println!()`.
     fn line(
         &mut self,
         parts: &[Expr],
@@ -82,13 +85,13 @@ impl Checker<'_> {
         Ok((pieces, values))
     }
 
-    /// `format!`; `end` follows the text.
+    /// Lowers `format!`, appending `end` to the result.
     pub(super) fn format(&mut self, parts: &[Expr], end: &str, at: Spot) -> Result<Typed, Diagnostic> {
         let (pieces, values) = self.line(parts, end, true, at)?;
         Ok(self.fill(format, pieces, values, Ty::named(STRING, []), at))
     }
 
-    /// `write!` and `writeln!`, to a `Formatter` or a `String`.
+    /// Lowers `write!` or `writeln!` to a `Formatter` or `String`.
     pub(super) fn write(&mut self, parts: &[Expr], end: &str, at: Spot) -> Result<Typed, Diagnostic> {
         let Some((to, parts)) = parts.split_first() else {
             return Err(Diagnostic::reading(at, "`write!` needs what it writes to"));
@@ -98,7 +101,8 @@ impl Checker<'_> {
         Ok(self.write_into(to, text, at))
     }
 
-    /// `f.debug_struct("A").field("b", &self.b).finish()`, or the same with `debug_tuple`, if the call is that.
+    /// Lowers a chain such as `f.debug_struct("A").field("b", &self.b).finish()`, or its `debug_tuple`
+    /// equivalent. Returns `None` for other calls.
     pub(super) fn debug_builder(
         &mut self,
         finish: &syn::ExprMethodCall,
@@ -149,7 +153,7 @@ impl Checker<'_> {
         Ok(Some(self.write_into(to, text, at)))
     }
 
-    /// Borrows the `Formatter` or `String` that is written to.
+    /// Mutably borrows the `Formatter` or `String` that is the destination of a write.
     fn sink(&mut self, to: &Expr) -> Result<Ir, Diagnostic> {
         let mut placed = self.place(to)?;
         let whole = self.known(&placed.ty, start(to))?;
@@ -169,7 +173,7 @@ impl Checker<'_> {
         self.native("Formatter::write_str", vec![to, text.ir], gives, at)
     }
 
-    /// Makes sure that a value can be written.
+    /// Requires that `ty` implements `Debug` if `is_debug` is set, and `Display` otherwise.
     pub(super) fn shown(&mut self, ty: &Ty, is_debug: bool, at: Spot) -> Result<(), Diagnostic> {
         if is_debug {
             self.ask(ty, "Debug", at);
@@ -185,13 +189,13 @@ impl Checker<'_> {
         Err(Diagnostic::reading(at, what).help("write `{:?}`"))
     }
 
-    /// `print!` and its kin; `end` follows the text.
+    /// Lowers `print!` and related macros, appending `end` to the output.
     pub(super) fn print(&mut self, parts: &[Expr], end: &str, at: Spot) -> Result<Typed, Diagnostic> {
         let (pieces, values) = self.line(parts, end, false, at)?;
         Ok(self.fill(print, pieces, values, Ty::unit(), at))
     }
 
-    /// `dbg!`, which prints each argument after its source text and gives it back.
+    /// Lowers `dbg!`, which prints each argument with its source text and returns it.
     pub(super) fn dbg(&mut self, of: &syn::Macro, want: Option<&Ty>, at: Spot) -> Result<Typed, Diagnostic> {
         let parts = of
             .parse_body_with(|input: ParseStream<'_>| input.parse_terminated(with_source, syn::Token![,]))
@@ -216,7 +220,7 @@ impl Checker<'_> {
         Ok(Typed { ir: Ir::List(values), ty: Ty::Tuple(types) })
     }
 
-    /// What stops the program with a text, after `before`.
+    /// Lowers a panic whose message is `before` followed by the formatted arguments.
     pub(super) fn stop_with(&mut self, before: &str, parts: &[Expr], at: Spot) -> Result<Ir, Diagnostic> {
         let (mut pieces, values) = self.template(parts, false, at)?;
         if let [] | [Piece::Text(_)] = &pieces[..] {
@@ -227,15 +231,15 @@ impl Checker<'_> {
         Ok(self.telling(stop, pieces, values, at))
     }
 
-    /// Stops the program with a text that has values in it.
+    /// Builds a panic whose message is formatted at run time by the native function `code`.
     pub(super) fn telling(&mut self, code: Native, pieces: Vec<Piece>, values: Typed, at: Spot) -> Ir {
         let told = self.fill(code, pieces, values, Ty::Never, at).ir;
-        // Whoever follows the ways through the function learns that none leads on.
+        // The trailing `Stop` tells the borrow checker that execution does not continue.
         Ir::Block(vec![told, Ir::Stop(Box::new(Diagnostic::running(at, "explicit panic")))], Vec::new())
     }
 }
 
-/// An expression, and its source text on one line.
+/// Parses an expression, and returns it with its source text collapsed to one line.
 fn with_source(input: ParseStream<'_>) -> syn::Result<(Expr, String)> {
     let mut cursor = input.cursor();
     let mut span = cursor.span();

@@ -1,5 +1,5 @@
-//! References that outlive what they refer to: what a function gives may not refer to its own variables, and nothing that is
-//! needed later to those of a block that has ended.
+//! Detects dangling references: a return value must not borrow a local variable, and a live value must not
+//! borrow from a block that has ended.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -10,16 +10,19 @@ use crate::diagnostic::{Diagnostic, Spot};
 use crate::ir::Lambda;
 use crate::types::Ty;
 
-/// How many parameters of a function are looked at.
+/// Maximum number of parameters whose lifetimes are tracked.
 const PARAMS: usize = 32;
 
-/// Whether what is lent ends with its variable: not so behind a reference.
+/// Returns whether a loan borrows a variable selected by `is_there` directly, rather than through a
+/// reference, and so ends with that variable.
 fn is_of(loan: &Loan, is_there: impl Fn(usize) -> bool) -> bool {
     is_there(loan.of.root) && !loan.of.way.contains(&Way::Deref)
 }
 
-/// What the parameters refer to whose bits are not set may not be given back: they hold a loan that shows it. Others hold one
-/// that tells where a reference comes from, if that matters.
+/// Gives reference parameters placeholder loans, to track where their references flow.
+///
+/// A parameter whose bit is clear in `lenders` gets a loan that must not be returned. The others get one only
+/// if storing into parameters is restricted.
 pub(super) fn forbid(graph: &mut Graph<'_>, lenders: u32) {
     let has_takers = graph.takers.iter().any(|bits| *bits < u32::MAX);
     for slot in 0..graph.params.min(PARAMS) {
@@ -29,7 +32,7 @@ pub(super) fn forbid(graph: &mut Graph<'_>, lenders: u32) {
         }
         if graph.slots[slot].ty.any(&mut |part| matches!(part, Ty::Ref(..))) {
             graph.foreign.insert(slot, BTreeSet::from([graph.loans.len()]));
-            // No variable has this place.
+            // Use a root index that no real variable has.
             let place = if may_be_given { slot + PARAMS } else { slot };
             let of = Path { root: usize::MAX - place, way: Vec::new() };
             graph.loans.push(Loan {
@@ -44,7 +47,8 @@ pub(super) fn forbid(graph: &mut Graph<'_>, lenders: u32) {
     }
 }
 
-/// A function, or a closure, gives this value.
+/// Checks that the return value of a function or closure borrows neither a local nor a parameter that the
+/// signature excludes.
 pub(super) fn returned(flow: &Flow<'_, '_>, state: &State, value: Var) -> Result<(), Diagnostic> {
     let slots = &flow.graph.slots;
     let is_own = |slot: usize| {
@@ -75,7 +79,8 @@ pub(super) fn returned(flow: &Flow<'_, '_>, state: &State, value: Var) -> Result
         .help(format!("`{}` is gone when the function ends: give the value itself, without `&`", slot.name)))
 }
 
-/// References are put into what a parameter refers to, which is there after the function: so must be what they refer to.
+/// Checks that references stored behind the parameter `into` live long enough, since its referent outlives
+/// the function.
 pub(super) fn put(flow: &Flow<'_, '_>, into: Var, put: &BTreeSet<usize>, at: Spot) -> Result<(), Diagnostic> {
     let (graph, takers) = (&flow.graph, flow.graph.takers.get(into).copied().unwrap_or(u32::MAX));
     if takers == u32::MAX {
@@ -101,7 +106,8 @@ pub(super) fn put(flow: &Flow<'_, '_>, into: Var, put: &BTreeSet<usize>, at: Spo
     Ok(())
 }
 
-/// The function gives what this parameter refers to, and its first line says something else.
+/// Builds the error for returning a borrow from a parameter whose lifetime does not match the signature's
+/// return type.
 fn wrong_parameter(flow: &Flow<'_, '_>, slot: usize) -> Diagnostic {
     let steps = flow.graph.blocks.iter().flat_map(|block| &block.steps);
     let mut uses = steps.filter_map(|step| match step {
@@ -116,12 +122,12 @@ fn wrong_parameter(flow: &Flow<'_, '_>, slot: usize) -> Diagnostic {
     ))
 }
 
-/// Whether this was lent of what stood in these slots.
+/// Returns whether a loan directly borrows one of these slots.
 pub(super) fn is_ended(loan: &Loan, slots: &Range<u16>) -> bool {
     is_of(loan, |slot| u16::try_from(slot).is_ok_and(|slot| slots.contains(&slot)))
 }
 
-/// What stood in these slots is gone, and `live` is needed later.
+/// Checks that no `live` variable borrows from `slots` when they go out of scope.
 pub(super) fn ended(
     flow: &Flow<'_, '_>,
     state: &State,

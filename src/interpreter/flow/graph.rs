@@ -1,4 +1,5 @@
-//! A function as blocks of simple steps: which value goes where, and what is lent, moved and changed on the way.
+//! The borrow checker's control-flow graph: basic blocks of simple steps that copy, move, borrow and assign
+//! values.
 
 mod closures;
 mod places;
@@ -12,16 +13,16 @@ use crate::ir::{At, Ir, Label, Lambda, Lent, Slot};
 use crate::types::Ty;
 pub(crate) use closures::named_fields;
 
-/// A variable, by its slot, or a value between two steps, by a number behind all slots.
+/// A variable's slot index, or the index of an intermediate value, numbered after all slots.
 pub(super) type Var = usize;
 
-/// What keeps its arguments, as methods of lists and maps are called.
+/// Collection methods that store their arguments.
 const PUTS: [&str; 6] = ["push", "push_back", "push_front", "insert", "extend", "append"];
 
-/// Methods that change a collection, and only look at their arguments.
+/// Methods that borrow a collection mutably but do not store their arguments.
 const LOOKUPS: [&str; 4] = ["get_mut", "range_mut", "remove", "split_off"];
 
-/// A place: a variable, and the way from there.
+/// A memory location: a root variable and a sequence of field accesses, indexings and dereferences.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Path {
     pub(super) root: Var,
@@ -31,7 +32,7 @@ pub(super) struct Path {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Way {
     Part(u16),
-    /// Any item of a list: nobody knows which.
+    /// An unspecified element of a list.
     Item,
     Deref,
 }
@@ -43,16 +44,18 @@ impl Path {
     }
 }
 
-/// Something that was lent.
+/// A borrow of a place.
 #[derive(Clone, Debug)]
 pub(super) struct Loan {
     pub(super) of: Path,
     pub(super) is_mutable: bool,
-    /// Lent for a method, which changes it only when the other arguments are ready.
+    /// Whether this is a two-phase borrow, which becomes mutable only after the call's other arguments are
+    /// evaluated.
     pub(super) is_later: bool,
-    /// Lent to a closure that gives nothing of it on.
+    /// Whether the borrow is captured by a closure whose return value cannot hold references.
     pub(super) is_kept: bool,
-    /// Lent to a closure, and whether that reads the variable itself each time.
+    /// Set if a closure captured this borrow. Says whether the closure refers to the variable itself rather
+    /// than to a copy of the reference in it.
     pub(super) closure: Option<Stays>,
     pub(super) at: Spot,
 }
@@ -65,35 +68,36 @@ pub(super) enum Stays {
 
 #[derive(Clone, Debug)]
 pub(super) enum Step {
-    /// The value is copied.
+    /// Copies the value at a place into a variable.
     Copy(Path, Var, Spot),
     Move(Path, Var, Spot),
-    /// A reference to the place, by the loan's number.
+    /// Creates a reference for the loan with this index, and stores it in a variable.
     Lend(usize, Var),
-    /// The value is put at the place.
+    /// Assigns a variable's value to a place.
     Set(Path, Var, Spot),
-    /// What the second holds is what the first ones held.
+    /// Gives the destination variable the union of the source variables' loans.
     Join(Vec<Var>, Var),
-    /// The same for the parts of a tuple, struct or list, whose loans are not told apart afterwards.
+    /// Builds a tuple, struct or list. The destination holds the loans of all parts, without distinguishing
+    /// them.
     Build(Vec<Var>, Var),
-    /// A call with these arguments; what it gives holds what some of them held.
+    /// A function call, whose result may hold the loans of some arguments.
     Call {
         args: Vec<Var>,
-        /// The arguments that the value may refer to.
+        /// The arguments that the result may borrow from.
         holds: Vec<Var>,
-        /// The arguments that what it is called on may refer to afterwards.
+        /// The arguments whose borrows may be stored in the receiver, as by `push`.
         pours: Vec<Var>,
         into: Var,
         what: Holds,
-        /// The loan of what it is called on: from here on it can change it.
+        /// The receiver's two-phase loan, if any, which becomes mutable at this call.
         begins: Option<usize>,
     },
-    /// What the second hold is put into what the first refers to.
+    /// Stores the listed values in the collection that the first variable refers to.
     Put(Var, Vec<Var>, Spot),
     Use(Var),
-    /// The function gives this.
+    /// Returns the variable's value from the function.
     Return(Var),
-    /// What stands in these slots is gone.
+    /// Ends the scope of the variables in these slots.
     End(Range<u16>),
 }
 
@@ -106,23 +110,24 @@ pub(super) struct Block {
 pub(super) struct Graph<'a> {
     pub(super) world: &'a Declarations,
     pub(super) slots: &'a [Slot],
-    /// The first slots are parameters.
+    /// Number of parameters, which occupy the first slots.
     pub(super) params: usize,
-    /// For each parameter that the function's value may not refer to, a loan of what it refers to itself.
+    /// The initial placeholder loans of reference parameters, which represent the caller's data.
     pub(super) foreign: BTreeMap<Var, BTreeSet<usize>>,
-    /// For each parameter, one bit for each whose references may be put into it.
+    /// For each parameter, a bit mask of the parameters whose references may be stored in it.
     pub(super) takers: Vec<u32>,
     lambdas: &'a [Lambda],
     pub(super) blocks: Vec<Block>,
     pub(super) loans: Vec<Loan>,
-    /// The closures that are made, to be looked at by themselves.
+    /// The closures created in this body, which are checked separately.
     pub(super) closures: Vec<u32>,
     pub(super) vars: usize,
-    /// Whether a value holds only the loans that it holds for certain.
+    /// Whether to track only the loans that a value definitely holds, rather than all that it may hold.
     pub(super) is_lenient: bool,
     here: usize,
     is_guard: bool,
-    /// Where `break` and `continue` lead, and where the value goes.
+    /// The enclosing loops and labelled blocks, as (label, `break` target, `continue` target, result
+    /// variable).
     labels: Vec<(Label, usize, usize, Var)>,
 }
 
@@ -164,7 +169,7 @@ impl<'a> Graph<'a> {
         self.blocks[self.here].next.push(to);
     }
 
-    /// Whatever follows is never reached from here.
+    /// Starts a new, unreachable block after a diverging expression.
     fn end(&mut self) {
         self.here = self.block();
     }
@@ -188,7 +193,7 @@ impl<'a> Graph<'a> {
         into
     }
 
-    /// Values that are used up, and nothing of them is held.
+    /// Evaluates and uses the operands, and returns a result that holds no loans.
     fn plain(&mut self, parts: &[&Ir]) -> Var {
         let parts: Vec<Var> = parts.iter().map(|part| self.value(part)).collect();
         parts.into_iter().for_each(|part| self.add(Step::Use(part)));
@@ -207,7 +212,7 @@ impl<'a> Graph<'a> {
             Ir::Const(_) | Ir::Default(..) => self.nothing(),
             Ir::Copy(at, spot) => {
                 let (path, spot) = (self.path(at), *spot);
-                // A `&mut` is lent on where it is handed over.
+                // A `&mut` is reborrowed rather than copied.
                 if path.way.is_empty()
                     && matches!(self.slots.get(path.root).map(|slot| &slot.ty), Some(Ty::Ref(true, _)))
                 {
@@ -283,7 +288,7 @@ impl<'a> Graph<'a> {
                     self.lead(body);
                     self.here = body;
                     if let Some(guard) = &arm.guard {
-                        // A guard sees the values where they are; they are moved when it has said yes.
+                        // A guard sees the values in place. They are moved only after it succeeds.
                         self.is_guard = true;
                         self.pattern(&arm.pat, &path, *spot);
                         self.is_guard = false;
@@ -297,7 +302,7 @@ impl<'a> Graph<'a> {
                     self.lead(end);
                     self.here = next;
                 }
-                // Some pattern fits.
+                // The match is exhaustive, so there is no edge for falling through.
                 self.here = end;
                 into
             }
@@ -318,7 +323,7 @@ impl<'a> Graph<'a> {
                 let (start, inside, end, into) = (self.block(), self.block(), self.block(), self.var());
                 self.lead(start);
                 self.here = start;
-                // The iterator is asked again each time, so what it holds stays lent.
+                // The iterator is used in every iteration, so its loans stay live.
                 let into_slot = usize::from(*slot);
                 let (args, holds) = (vec![items], vec![items]);
                 self.add(Step::Call {
@@ -418,7 +423,8 @@ impl<'a> Graph<'a> {
         }
     }
 
-    /// A condition: names that `let` binds are there only where it is true.
+    /// Adds a condition that branches to the block `yes` or `no`. `let` bindings exist only on the `yes`
+    /// path.
     fn test(&mut self, test: &Ir, yes: usize, no: usize) {
         match test {
             Ir::Mark(_, inner) => self.test(inner, yes, no),
@@ -446,23 +452,23 @@ impl<'a> Graph<'a> {
         }
     }
 
-    /// The values of a call's arguments, and the loan of its receiver.
+    /// Evaluates a call's arguments. Returns their variables and the receiver's two-phase loan, if any.
     fn arguments(&mut self, args: &[Ir]) -> (Vec<Var>, Option<usize>) {
         let mut ready = Vec::with_capacity(args.len());
         let (mut begins, mut reserved) = (None, Vec::new());
         for (place, arg) in args.iter().enumerate() {
             ready.push(match arg {
-                // What a method is called on is lent first and changed last: `list.push(list.len())`.
+                // The receiver is a two-phase borrow, which allows `list.push(list.len())`.
                 Ir::Borrow(of, Lent::Receiver, spot) if place == 0 => {
                     let path = self.path(of);
                     let lent = self.lend(path.clone(), true, true, *spot);
                     begins = Some(self.loans.len() - 1);
-                    // Behind it stands the same loan as it is once the call has begun.
+                    // The next loan index holds the activated version of this loan.
                     let loan = &self.loans[self.loans.len() - 1];
                     self.loans.push(Loan { is_later: false, ..loan.clone() });
                     lent
                 }
-                // So is a `&mut` that is handed on: `send(net, net.me)`.
+                // A reborrowed `&mut` argument is also two-phase: `send(net, net.me)`.
                 Ir::Copy(of @ At::Slot(slot), spot)
                     if place + 1 < args.len()
                         && matches!(self.slots[usize::from(*slot)].ty, Ty::Ref(true, _)) =>
@@ -481,7 +487,8 @@ impl<'a> Graph<'a> {
         (ready, begins)
     }
 
-    /// A call; `name` is empty for a function of the learner's.
+    /// Adds the steps for a function call. `name` is the library method's name, or empty for a user-defined
+    /// function.
     fn call(&mut self, args: &[Ir], what: Holds, name: &str, at: Spot) -> Var {
         let (ready, begins) = self.arguments(args);
         let into = self.var();
@@ -517,19 +524,21 @@ impl<'a> Graph<'a> {
     }
 }
 
-/// What the value of a call may still refer to.
+/// The arguments from which a call's result may borrow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Holds {
     Nothing,
-    /// What it was called on.
+    /// The result may borrow from the receiver.
     First,
-    /// The arguments whose bits are set.
+    /// The result may borrow from the arguments in this bit mask.
     Of(u32),
-    /// The same, or only what those refer to.
+    /// The result may borrow from the arguments in this bit mask, but possibly only from the data that they
+    /// refer to.
     AtMost(u32),
-    /// What that holds itself: `next()` of an iterator.
+    /// The result borrows what the receiver borrows, but not the receiver itself, like an iterator's
+    /// `next()`.
     Inner,
-    /// All arguments but closures.
+    /// The result may borrow from any argument except closures.
     Values,
     All,
 }

@@ -1,4 +1,4 @@
-//! Which variables are still needed at each point: a loan that nobody needs any more harms nobody.
+//! Liveness analysis. A loan can cause a conflict only while a variable that holds it is live.
 
 use std::collections::BTreeSet;
 
@@ -6,7 +6,7 @@ use super::Flow;
 use super::graph::{Step, Var, Way};
 
 impl Flow<'_, '_> {
-    /// Which variables are still needed where a block begins.
+    /// Returns the variables that are live at the start of each block.
     pub(super) fn live(&self) -> Vec<BTreeSet<Var>> {
         let blocks = &self.graph.blocks;
         let mut live: Vec<BTreeSet<Var>> = vec![BTreeSet::new(); blocks.len()];
@@ -28,7 +28,7 @@ impl Flow<'_, '_> {
         live
     }
 
-    /// For each step of a block, what is still needed after it.
+    /// Returns the variables that are live after each step of a block.
     pub(super) fn live_after(&self, block: usize, live: &[BTreeSet<Var>]) -> Vec<BTreeSet<Var>> {
         let block = &self.graph.blocks[block];
         let mut needed: BTreeSet<Var> =
@@ -42,7 +42,7 @@ impl Flow<'_, '_> {
         after
     }
 
-    /// What is needed before a step, given what is needed after it.
+    /// Updates `needed` from the variables live after a step to those live before it.
     fn before(&self, needed: &mut BTreeSet<Var>, step: &Step) {
         match step {
             Step::Copy(path, into, _) | Step::Move(path, into, _) => {

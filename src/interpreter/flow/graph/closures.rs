@@ -1,4 +1,4 @@
-//! What a closure lends and takes along, found by its own steps.
+//! Determines what a closure borrows and moves by analysing its body.
 
 use super::{Graph, Path, Stays, Step, Var, Way};
 use crate::declarations::Declarations;
@@ -7,14 +7,14 @@ use crate::flow::can_lend;
 use crate::ir::{Ir, Lambda, Slot, Taking};
 
 impl Lambda {
-    /// The variable outside whose reference the body knows by this slot, if there is one.
+    /// If `slot` is the closure's copy of a captured reference, returns the slot of the original variable.
     pub(in crate::flow) fn lent(&self, slot: usize) -> Option<usize> {
         let taken = self.taken.iter().find(|it| it.how == Taking::Lend && usize::from(it.inner) == slot)?;
         Some(usize::from(taken.outer))
     }
 }
 
-/// How a closure uses a place. The later ones include the earlier ones.
+/// How a closure uses a captured place, ordered from the weakest access to the strongest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Need {
     Read,
@@ -22,7 +22,8 @@ enum Need {
     Move,
 }
 
-/// The places that a closure's body uses. None is part of another, as in `rustc` (RFC 2229): `net.me` and `net` are one capture.
+/// Returns the places that a closure's body uses. Overlapping places are merged as in `rustc` (RFC 2229), so
+/// `net.me` and `net` form one capture.
 fn captures(mut inside: Graph<'_>, body: &Ir) -> Vec<(Path, Need)> {
     inside.body(body);
     let mut all: Vec<(Path, Need)> = Vec::new();
@@ -35,7 +36,7 @@ fn captures(mut inside: Graph<'_>, body: &Ir) -> Vec<(Path, Need)> {
             Step::Lend(loan, _) => (&inside.loans[*loan].of, Need::Read),
             _ => continue,
         };
-        // Of a list the whole is captured.
+        // Indexing captures the whole list.
         let way = path.way.iter().copied().take_while(|way| *way != Way::Item).collect();
         let mut path = Path { root: path.root, way };
         all.retain(|(other, known)| {
@@ -51,7 +52,8 @@ fn captures(mut inside: Graph<'_>, body: &Ir) -> Vec<(Path, Need)> {
     all
 }
 
-/// The parts of variables that a closure's body names: each variable's slot, and the way up to the first reference.
+/// Returns the fields that a closure's body uses, each as a variable's slot and a field path up to the first
+/// dereference.
 pub(crate) fn named_fields(
     body: &Ir,
     slots: &[Slot],
@@ -64,7 +66,8 @@ pub(crate) fn named_fields(
 }
 
 impl Graph<'_> {
-    /// A closure lends what it names from outside, for as long as it is there.
+    /// Adds the steps that create a closure. The resulting value holds its captured borrows for as long as it
+    /// is live.
     pub(super) fn closure(&mut self, id: u32, spot: Spot) -> Var {
         self.closures.push(id);
         let lambda = &self.lambdas[id as usize];

@@ -1,4 +1,4 @@
-//! Which place an expression names, and what a pattern binds of it.
+//! Lowers place expressions and pattern bindings to the borrow checker's paths and steps.
 
 use super::{Graph, Path, Step, Way};
 use crate::diagnostic::Spot;
@@ -8,7 +8,7 @@ impl Graph<'_> {
     pub(super) fn path(&mut self, at: &At) -> Path {
         match at {
             At::Slot(slot) => Path { root: usize::from(*slot), way: Vec::new() },
-            // Nobody can change it.
+            // A static is immutable, so it needs no tracking.
             At::Static(_) | At::Promoted(..) => {
                 let root = self.nothing();
                 Path { root, way: Vec::new() }
@@ -76,7 +76,7 @@ impl Graph<'_> {
                 self.here = end;
             }
             Pat::List(front, between, back) => {
-                // Each place of the list is one of its own.
+                // Treat each position in the slice pattern as a separate field.
                 let end = u16::MAX - back.len() as u16..u16::MAX;
                 for (part, pat) in (0..).zip(front).chain(end.zip(back)) {
                     self.pattern(pat, &path.clone().then(Way::Part(part)), spot);
