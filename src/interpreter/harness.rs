@@ -174,7 +174,7 @@ mod tests {
     }
 
     #[test]
-    fn each_test_passes_fails_or_is_said_not_to_run() {
+    fn each_test_is_reported_as_passed_failed_or_not_run() {
         let text = r#"fn half(a: u64) -> u64 { 6 / a }
             #[derive(Debug, PartialEq)] enum Rule { Wait }
             impl Rule { #[test] fn inside() {} }
@@ -224,7 +224,7 @@ mod tests {
     }
 
     #[test]
-    fn tests_beyond_the_limit_are_named() {
+    fn tests_beyond_the_limit_are_reported_as_not_run() {
         let tests: Vec<String> = (0..=MAX_TESTS).map(|nth| format!("#[test] fn t{nth}() {{}}")).collect();
         let told = told(&tests.concat());
         assert_eq!(told[MAX_TESTS - 1], "t31 passed []");
