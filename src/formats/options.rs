@@ -1,43 +1,45 @@
-//! How a log is to be read, and the error when it cannot be.
+//! The options for parsing a log, and the error for a log that cannot be parsed.
 
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-/// The fields of JSON objects in which the parts of an event stand; those that are usual where none is named. A name
-/// with points reaches into objects.
+/// The names of the JSON fields that hold each part of a log event. `None` selects the conventional names. A
+/// dotted name refers to a nested field.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Fields {
-    /// The host.
+    /// The JSON field that holds the host's name.
     pub host: Option<String>,
-    /// The vector clock.
+    /// The JSON field that holds the vector clock.
     pub clock: Option<String>,
-    /// What happened.
+    /// The JSON field that holds the event's description.
     pub event: Option<String>,
-    /// When, by the host's clock.
+    /// The JSON field that holds the event's time, according to the host's clock.
     pub time: Option<String>,
-    /// The name of the execution.
+    /// The JSON field that holds the execution's name.
     pub execution: Option<String>,
-    /// The name of a message that is sent or received.
+    /// The JSON field that identifies the message that the event sends or receives.
     pub message: Option<String>,
-    /// The names of the events that caused this one.
+    /// The JSON field that names the event's causes.
     pub cause: Option<String>,
 }
 
-/// How a log is to be read.
+/// The options for parsing a log.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Options {
-    /// An expression for events, with the groups `host`, `clock` and `event`, as ShiViz users write them.
+    /// A ShiViz-style regular expression that matches one event, with the groups `host`, `clock` and `event`.
     pub parser: Option<String>,
-    /// An expression for what separates executions; its group `trace` names them.
+    /// A regular expression that matches the separator between executions. Its group `trace` captures their
+    /// names.
     pub delimiter: Option<String>,
-    /// Which fields of JSON objects hold what.
+    /// The field names to use for a JSON log.
     pub fields: Fields,
-    /// The one execution that is wanted, by name; all if there is none.
+    /// The name of the only execution to import, or `None` to import all.
     pub execution: Option<String>,
 }
 
-/// Why a log cannot be read: a sentence that names the place, the value and the way out.
+/// The error for a log that cannot be parsed. Its message gives the location, the offending value and how to
+/// fix it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BadLog(pub String);
 

@@ -1,58 +1,62 @@
-//! What a reader reports besides the trace: errors, gaps and unread lines, each with its place.
+//! The diagnostics that a log importer reports alongside the trace: errors, gaps and unparsed lines, each
+//! with its location.
 
 use serde::{Deserialize, Serialize};
 
-/// How many unread lines are kept by number; the others are only counted.
+/// The maximum number of unparsed lines that are listed individually. The rest are only counted.
 const MAX_UNREAD: usize = 1_000;
 
-/// What there is to say of a log beside what happened in it. Lines are counted on from one file to the next.
+/// Diagnostics and metadata from importing a log.
+///
+/// If the log has several files, line numbers continue from one file to the next.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Remarks {
-    /// What is wrong with its clocks, in the order of the file.
+    /// The errors in the log's vector clocks, in file order.
     pub errors: Vec<LogError>,
-    /// How many more errors there are than are told.
+    /// The number of additional errors that are not listed in `errors`.
     pub more_errors: u32,
     /// The lines that belong to no event.
     pub unread: Unread,
-    /// What the log does not tell, by the lines that speak of it: it may be part of something larger.
+    /// The lines that refer to something that the log does not contain, which suggests that it is part of a
+    /// larger log.
     #[serde(default)]
     pub gaps: Unread,
-    /// Its files, if there are several.
+    /// The log's files, if it has more than one.
     #[serde(default)]
     pub files: Vec<LogPart>,
 }
 
 impl Remarks {
-    /// How many errors there are.
+    /// Returns the total number of errors, including those that are not listed.
     pub fn error_count(&self) -> usize {
         self.errors.len() + self.more_errors as usize
     }
 }
 
-/// What kind of error it is.
+/// The kind of an inconsistency in a log's vector clocks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ErrorKind {
-    /// The own count leaves a number out.
+    /// A host's own clock entry skips a number.
     Gap,
-    /// A count is not higher than before, or falls.
+    /// A clock entry decreases, or fails to increase where it must.
     NonMonotone,
-    /// A cause knew more than the event does.
+    /// An event's clock is behind that of one of its causes in some entry.
     Intransitive,
-    /// The event would follow from itself.
+    /// The clocks imply that an event happened before itself.
     Cycle,
-    /// The clock counts events of a host that has none.
+    /// The clock has an entry for a host that has no events in the log.
     UnknownHost,
-    /// The clock counts more events than a host has.
+    /// A clock entry exceeds the number of events that its host has in the log.
     TooMuch,
 }
 
 impl ErrorKind {
-    /// All kinds.
+    /// All kinds of error.
     pub const ALL: [Self; 6] =
         [Self::Gap, Self::NonMonotone, Self::Intransitive, Self::Cycle, Self::UnknownHost, Self::TooMuch];
 
-    /// The name in reports.
+    /// Returns the name of this kind, as used in reports.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Gap => "gap",
@@ -65,28 +69,29 @@ impl ErrorKind {
     }
 }
 
-/// Something in a log that cannot be right.
+/// An inconsistency in a log's vector clocks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LogError {
-    /// The line of the clock, counted from 1.
+    /// The line number of the inconsistent clock, starting at 1.
     pub line: u32,
-    /// What kind of error it is.
+    /// The kind of inconsistency.
     pub kind: ErrorKind,
-    /// A sentence that says what is wrong and what should have stood there.
+    /// The error message, which states what is wrong and what was expected.
     pub says: String,
 }
 
-/// Lines that belong to no event.
+/// The lines of a log that belong to no event.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Unread {
-    /// How many there are.
+    /// The total number of unparsed lines, including those that are not listed.
     pub count: u32,
-    /// The first of them by number, and what is wrong with each, if it looked like an event at first.
+    /// The line numbers of the first unparsed lines. A line that initially looked like an event also has the
+    /// reason why it was rejected.
     pub lines: Vec<(u32, Option<String>)>,
 }
 
 impl Unread {
-    /// A line that belongs to no event.
+    /// Records a line that belongs to no event, with an optional reason.
     #[doc(hidden)]
     pub fn add(&mut self, line: u32, why: Option<String>) {
         self.count = self.count.saturating_add(1);
@@ -95,20 +100,20 @@ impl Unread {
         }
     }
 
-    /// The same, where the words cost time.
+    /// Records a line that belongs to no event, computing the reason only if the line will be listed.
     #[doc(hidden)]
     pub fn add_by(&mut self, line: u32, why: impl FnOnce() -> String) {
         let why = (self.lines.len() < MAX_UNREAD).then(why);
         self.add(line, why);
     }
 
-    /// Puts them in the order of the file.
+    /// Sorts the recorded lines by line number.
     #[doc(hidden)]
     pub fn sort(&mut self) {
         self.lines.sort();
     }
 
-    /// Takes in other lines, which come behind these.
+    /// Appends the lines of `other`, which come after these in the log.
     #[doc(hidden)]
     pub fn append(&mut self, other: &Self) {
         self.count = self.count.saturating_add(other.count);
@@ -117,22 +122,23 @@ impl Unread {
     }
 }
 
-/// A file of several that were read together.
+/// One of several files that were imported together as one log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LogPart {
-    /// What the file is called.
+    /// The file's name.
     pub name: String,
-    /// How many lines the files before it have: lines are counted on.
+    /// The total number of lines in the preceding files, which is the offset of this file's line numbers.
     pub before: u32,
 }
 
-/// A line within its file, and the file if there are several.
+/// Converts a log-wide line number to a file name and the line number within that file. The name is `None`
+/// for a single-file log.
 pub fn file_and_line(files: &[LogPart], line: u32) -> (Option<&str>, u32) {
     let file = files.partition_point(|file| file.before < line).checked_sub(1).map(|at| &files[at]);
     file.map_or((None, line), |file| (Some(&file.name), line - file.before))
 }
 
-/// A line as a person finds it: `line 3`, or `line 3 of ben.log`.
+/// Formats a log-wide line number for the user, as in `line 3` or `line 3 of ben.log`.
 pub fn place(files: &[LogPart], line: u32) -> String {
     match file_and_line(files, line) {
         (None, line) => format!("line {line}"),

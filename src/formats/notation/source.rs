@@ -1,7 +1,7 @@
 //! Edits a figure by rewriting its source.
 //!
-//! The source is read into a graph of nodes. An [`Edit`] changes a copy of the graph, which is then printed: a statement whose
-//! meaning is unchanged keeps its spelling, and comments stay.
+//! The source is parsed into a graph of nodes. An [`Edit`] changes a copy of the graph, which is then
+//! printed. Comments are preserved, and so is the spelling of each statement whose meaning is unchanged.
 
 mod edit;
 mod graph;
@@ -17,7 +17,8 @@ pub use self::edit::{Arm, Edit, End, Naming, Refusal, Slot};
 use self::graph::{Graph, Role};
 use super::{Figure, Mistake, Script, lay, parse};
 
-/// A source without mistakes, and what it means. Events have the indices of the figure's trace.
+/// A valid figure source together with its parsed form. Events are identified by their index in the figure's
+/// trace.
 #[derive(Clone, Debug)]
 pub struct Document {
     source: String,
@@ -27,10 +28,10 @@ pub struct Document {
 }
 
 impl Document {
-    /// Reads a source.
+    /// Parses a figure's source.
     ///
     /// # Errors
-    /// Its mistakes.
+    /// Returns the errors in the source.
     pub fn read(source: &str) -> Result<Self, Vec<Mistake>> {
         let script = parse(source)?;
         let (figure, origins) = lay::lay(&script).map_err(|mistake| vec![mistake])?;
@@ -38,43 +39,43 @@ impl Document {
         Ok(Self { source: source.to_owned(), script, figure, graph })
     }
 
-    /// The source.
+    /// Returns the source text.
     pub fn source(&self) -> &str {
         &self.source
     }
 
-    /// The figure.
+    /// Returns the parsed figure.
     pub fn figure(&self) -> &Figure {
         &self.figure
     }
 
-    /// The cuts, in the order of their lines.
+    /// Returns the figure's cuts, in source order.
     pub fn cuts(&self) -> &[Cut] {
         &self.script.cuts
     }
 
-    /// The run, in which each arrow ends at its receive.
+    /// Returns the figure as a `Run`, in which each arrow ends at its receive event.
     pub fn run(&self) -> Run {
         Run { cuts: self.script.cuts.clone(), ..Run::of(&self.figure.trace) }
     }
 
-    /// The receive of the message that an event `delivers`.
+    /// If `event` is a `delivers` statement, returns the event that received its message.
     pub fn delivered(&self, event: usize) -> Option<usize> {
         if let Role::Deliver { receive } = self.graph.nodes[event].role { Some(receive) } else { None }
     }
 
-    /// The label that the source gives an event, or its message.
+    /// Returns the label of `event` in the source, or else the label of the message that it receives.
     pub fn label(&self, event: usize) -> &str {
         &self.graph.nodes[self.graph.labelled(event)].label
     }
 
-    /// The document after an edit, and the new index of the event that the edit was about.
+    /// Applies `edit`, and returns the new document and the new index of the edited event, if there is one.
     ///
     /// # Errors
-    /// Why there can be no such figure.
+    /// Returns the reason why the edit would make the figure invalid.
     ///
     /// # Panics
-    /// If the edit has an index that this document lacks.
+    /// Panics if the edit contains an index that is out of range for this document.
     pub fn edited(&self, edit: &Edit) -> Result<(Self, Option<usize>), Refusal> {
         let mut graph = self.graph.clone();
         let subject = graph.apply(edit)?.map(|node| &graph.nodes[node]);
@@ -90,15 +91,15 @@ impl Document {
     }
 }
 
-/// The run of a source.
+/// Parses a figure's source into a `Run`.
 ///
 /// # Errors
-/// Its mistakes.
+/// Returns the errors in the source.
 pub fn to_run(source: &str) -> Result<Run, Vec<Mistake>> {
     Ok(Document::read(source)?.run())
 }
 
-/// The source of a run.
+/// Writes `run` in the figure notation.
 pub fn from_run(run: &Run) -> String {
     let graph = Graph::of_run(run);
     let mut source = format!("{}\npinned\n", spell::lanes(&run.lanes));

@@ -1,11 +1,12 @@
-//! Texts in, events and mistakes out.
+//! Tests of the events and errors that figure sources produce.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::MessageState;
 
 use super::*;
 
-/// The events of a text, one a line: time in twelfths of an instant, lane, kind and text; and what became of messages.
+/// Asserts that `text` produces the `expected` events, followed by its lost messages. Each event is a line
+/// with its time in twelfths of an instant, its lane, its kind and its label.
 fn check(text: &str, expected: &str) {
     let figure = read(text).unwrap_or_else(|mistakes| panic!("{text}\n{mistakes:?}"));
     let trace = &figure.trace;
@@ -51,12 +52,12 @@ fn a_message_arrives_before_the_next_line() {
 #[test]
 fn what_stands_on_one_line_happens_at_once() {
     check("a -> b: x & b -> a: y", "0 a send x\n0 b send y\n8 b receive from a x\n8 a receive from b y");
-    // What arrives on one lane has room for the heads of its arrows, and comes before the next line all the same.
+    // Arrivals on one lane are spaced out for their arrowheads, but still precede the next line.
     check(
         "a -> d: x & b -> d: y & c -> d: z\nd: sees",
         "0 a send x\n0 b send y\n0 c send z\n4 d receive from a x\n7 d receive from b y\n10 d receive from c z\n12 d local sees",
     );
-    // On one lane events are moved apart.
+    // Simultaneous events on one lane are moved apart.
     check("a: x & a: y", "0 a local x\n1 a local y");
     for arrow in ["→", "-->", "->>", "=>"] {
         check(&format!("a {arrow} b: x"), "0 a send x\n8 b receive from a x");
@@ -73,7 +74,7 @@ fn messages_are_late_doubled_or_lost() {
     check("a -> b +1 +2: twice", "0 a send twice\n8 b receive from a twice\n20 b receive from a twice");
     check("a -x b: gone & b -x a by storm: too", "0 a send gone\n0 b send too\nto b lost\nto a lost storm");
     check("a -> b, c: all", "0 a send all\n8 b receive from a all\n8 c receive from a all");
-    // Two that would arrive at one spot.
+    // Two messages that would arrive at the same point.
     check("a -> c: x & b -> c: y", "0 a send x\n0 b send y\n7 c receive from a x\n10 c receive from b y");
     check("a -> a: self", "0 a send self\n8 a receive from a self");
 }
@@ -152,7 +153,7 @@ fn names_texts_and_comments() {
     let labels: Vec<String> = figure.trace.events().map(|event| figure.trace.label(event)).collect();
     assert_eq!(labels, ["a & b # c", "a & b # c", "#1", "b#2", "#1"]);
     assert_eq!(figure.trace.line(lightcone_engine::base::EventId(0)), Some(5));
-    // Words of the notation may be names of lanes.
+    // Keywords may be used as lane names.
     let figure = read("wait -> title: x\nlanes: y").expect("fine");
     assert_eq!(figure.trace.names(), ["wait", "title", "lanes"]);
     assert_eq!(figure.trace.node(lightcone_engine::base::EventId(0)), NodeId(0));
@@ -213,7 +214,7 @@ fn a_pinned_event_stays_where_a_message_passes() {
     for pinned in ["pinned", "Pinned # by hand"] {
         check(&format!("{pinned}\n{lines}"), "0 a send m\n12 b local\n24 c receive from a m");
     }
-    // A lane may still have that name.
+    // A lane may still be named `pinned`.
     check("pinned does: it\npinned: too", "0 pinned local it\n12 pinned local too");
 }
 

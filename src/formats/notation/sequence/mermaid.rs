@@ -1,4 +1,4 @@
-//! Reads the lines of a Mermaid sequence diagram as statements.
+//! Parses the lines of a Mermaid sequence diagram into statements.
 
 use super::label::{plain, quoted, unquoted};
 use super::{ACTIVATION, Arrow, Block, LIFE, NUMBERS, Parsed, STYLE, Statement, first_word, is_among};
@@ -11,7 +11,8 @@ enum Way {
     Lost,
 }
 
-/// The arrows, without a dotted one's second dash. `-x` comes last, since a name may contain it.
+/// Mermaid's arrow tokens by direction, without the extra dash of their dotted variants. `-x` is tried last,
+/// because a name may contain it.
 const ARROWS: [(&str, Way); 4] = [
     ("<<->> <<-->>", Way::Both),
     (r"->> -> -) -|\ -|/ -\\ -//", Way::Forward),
@@ -67,7 +68,8 @@ fn refusal(text: &str) -> String {
     )
 }
 
-/// Splits a line at each semicolon that ends no entity, and is followed by a statement or by nothing.
+/// Splits `line` into statements at semicolons. A semicolon counts only if it does not end an entity, and is
+/// followed by a statement or by nothing.
 fn split(line: &str) -> Vec<&str> {
     let (mut parts, mut start, mut at, mut is_in_entity) = (Vec::new(), 0, 0, false);
     for piece in line.split(';') {
@@ -86,7 +88,7 @@ fn split(line: &str) -> Vec<&str> {
 
 fn statements(line: &str) -> Option<Vec<Statement>> {
     let (word, rest) = first_word(line);
-    // A participant may be called like a keyword.
+    // A participant may have the same name as a keyword.
     let is_sender = rest.starts_with('-')
         || ["->", "--", "-)", "-x ", "<<-"].iter().any(|it| rest.trim_start().starts_with(it));
     let of_keyword = if is_sender { None } else { keyword(line, word, rest.trim()) };
@@ -122,7 +124,8 @@ fn id(text: &str) -> Option<String> {
         .then(|| text.to_owned())
 }
 
-/// `A`, `A as Alice`, `A@{ "alias": "Alice" }`, or in PlantUML's order `"Alice" as A`.
+/// Parses a participant declaration: `A`, `A as Alice`, `A@{ "alias": "Alice" }`, or PlantUML's order
+/// `"Alice" as A`.
 fn participant(rest: &str) -> Option<Statement> {
     let (before, config, behind) = match rest.split_once("@{") {
         Some((before, inside)) => inside.split_once('}').map(|(config, behind)| (before, config, behind))?,

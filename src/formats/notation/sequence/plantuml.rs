@@ -1,4 +1,4 @@
-//! Reads the lines of a PlantUML sequence diagram as statements. The preprocessor is not run.
+//! Parses the lines of a PlantUML sequence diagram into statements. The preprocessor is not run.
 
 use super::label::{plain, quoted};
 use super::{ACTIVATION, Arrow, Block, LIFE, NUMBERS, Parsed, STYLE, Statement, first_word, is_among};
@@ -26,16 +26,17 @@ const SKIPPED: [(&str, Statement); 6] = [
     ("ref", Statement::LeftOut("references")),
 ];
 
-/// Where a legend, header or footer stands.
+/// The keywords that position a legend, header or footer.
 const PLACES: &str = "left right center top bottom";
 
-/// The first words of lines that only other kinds of diagrams have.
+/// Keywords that start a line only in diagrams other than sequence diagrams.
 const OTHER_KINDS: &str = "class abstract interface enum object package namespace state usecase component node rectangle cloud \
                            folder artifact start stop if fork robust concise nwdiag";
 
 const HEADS: &str = r"/\_";
 
-/// Whether a line that is no statement tells of a class, state, activity or like diagram.
+/// Returns whether a line that failed to parse suggests another kind of diagram, such as a class, state or
+/// activity diagram.
 pub(super) fn is_of_other_kind(line: &str) -> bool {
     is_among(first_word(line).0, OTHER_KINDS)
         || line.starts_with([':', '('])
@@ -68,7 +69,7 @@ fn refusal(line: &str) -> String {
     format!("{} is no statement of a PlantUML sequence diagram; {advice}", quoted(line))
 }
 
-/// The lines that hold more than comments. One that ends in a backslash is joined with the next.
+/// Removes comments and empty lines, and joins each line that ends in a backslash with the next.
 fn uncommented(lines: &[(u32, &str)]) -> Vec<(u32, String)> {
     let (mut all, mut is_in_comment) = (Vec::<(u32, String)>::new(), false);
     for &(number, mut line) in lines {
@@ -91,7 +92,7 @@ fn uncommented(lines: &[(u32, &str)]) -> Vec<(u32, String)> {
     all
 }
 
-/// A label without line breaks and Creole's marks.
+/// Converts a label to plain text, without line breaks or Creole markup.
 fn text(label: &str) -> String {
     let mut label =
         [r"\n", r"\l", r"\r", r"\t"].iter().fold(label.to_owned(), |it, sign| it.replace(sign, " "));
@@ -103,21 +104,21 @@ fn text(label: &str) -> String {
     plain(&label)
 }
 
-/// Takes the letters with which a text begins, as long as they are of a kind.
+/// Consumes and returns the longest prefix of `rest` whose characters satisfy `is_wanted`.
 fn take<'t>(rest: &mut &'t str, is_wanted: impl Fn(char) -> bool) -> &'t str {
     let (taken, behind) = rest.split_at(rest.find(|it| !is_wanted(it)).unwrap_or(rest.len()));
     *rest = behind;
     taken
 }
 
-/// Takes what stands between two signs, if the text begins with the first.
+/// If `rest` starts with `open`, consumes it through `close` and returns the text in between.
 fn take_between<'t>(rest: &mut &'t str, open: &str, close: &str) -> Option<&'t str> {
     let (inside, behind) = rest.trim_start().strip_prefix(open)?.split_once(close)?;
     *rest = behind;
     Some(inside)
 }
 
-/// Takes a name, and says whether it has quotes.
+/// Consumes a name, and also returns whether it was quoted.
 fn take_name<'t>(rest: &mut &'t str) -> Option<(&'t str, bool)> {
     if let Some(name) = take_between(rest, "\"", "\"").or_else(|| take_between(rest, "“", "”")) {
         return Some((name, true));
@@ -130,7 +131,7 @@ fn take_name<'t>(rest: &mut &'t str) -> Option<(&'t str, bool)> {
     (!name.is_empty()).then_some((name, false))
 }
 
-/// Takes `A`, `"Alice" as A` or `A as "Alice"`, and returns the id and the name.
+/// Consumes `A`, `"Alice" as A` or `A as "Alice"`, and returns the participant's id and display name.
 fn take_participant(rest: &mut &str) -> Option<(String, Option<String>)> {
     let (first, is_quoted) = take_name(rest)?;
     let (word, mut behind) = first_word(rest.trim_start());
@@ -154,7 +155,7 @@ fn skip_styles(rest: &mut &str) {
     }
 }
 
-/// An arrow as it is written. Each pair is of its left and right end.
+/// The syntax of a PlantUML arrow. Each array holds the values for its left and right end.
 struct Shape {
     has_head: [bool; 2],
     has_cross: [bool; 2],
@@ -163,7 +164,7 @@ struct Shape {
     is_slanted: bool,
 }
 
-/// Takes an arrow such as `->`, `o<<--`, `-[#red]>x` or `->(10)`.
+/// Consumes an arrow such as `->`, `o<<--`, `-[#red]>x` or `->(10)`.
 fn take_arrow(rest: &mut &str) -> Option<Shape> {
     *rest = rest.trim_start();
     let left_mark = take(rest, |it| "ox".contains(it));
@@ -187,12 +188,12 @@ fn take_arrow(rest: &mut &str) -> Option<Shape> {
     (dashes > 0 && has_head.contains(&true)).then_some(shape)
 }
 
-/// Keeps what `return` needs, as PlantUML does.
+/// The parser's state. Like PlantUML, it tracks open activations in order to resolve `return`.
 #[derive(Default)]
 struct Reader {
     parsed: Parsed,
     last: Option<Arrow>,
-    /// For each open activation, the message before it.
+    /// For each open activation, the message that preceded it.
     calls: Vec<Arrow>,
     activates_itself: bool,
 }
@@ -200,7 +201,7 @@ struct Reader {
 impl Reader {
     fn message(&mut self, mut rest: &str, is_parallel: bool) -> Option<Vec<Statement>> {
         let rest = &mut rest;
-        // An anchor, and the edge of the diagram.
+        // Skip an anchor and the markers for the diagram's edge.
         take_between(rest, "{", "}");
         let left = take_participant(rest);
         *rest = rest.trim_start().strip_prefix(['[', ']', '?']).filter(|_| left.is_none()).unwrap_or(rest);
@@ -243,7 +244,7 @@ impl Reader {
         Some(all)
     }
 
-    /// Follows `++` and `--`.
+    /// Updates the stack of open activations for the markers `++` and `--`.
     fn activate(&mut self, marks: &str) {
         for mark in marks.chars().step_by(2) {
             match mark {
@@ -254,7 +255,7 @@ impl Reader {
         }
     }
 
-    /// The lines up to `end WORD`, as one.
+    /// Consumes the lines up to `end WORD`, and returns them joined into one.
     fn until_end(
         &mut self,
         opening: (u32, &str),
@@ -305,7 +306,7 @@ impl Reader {
             }
             "return" => {
                 let (call, mut label) = (self.calls.pop().or_else(|| self.last.clone())?, rest);
-                // A colour, and no text such as `#7`.
+                // Skip a leading colour, but keep a label such as `#7`.
                 if label.starts_with('#') && label.contains(' ') {
                     take(&mut label, |it| it != ' ');
                 }
@@ -341,7 +342,7 @@ impl Reader {
         Some(vec![statement])
     }
 
-    /// Skips the further lines of what is left out, if it has any.
+    /// Skips the body of an unsupported construct, if it spans several lines.
     fn skip_body(
         &mut self,
         opening: (u32, &str),

@@ -1,4 +1,5 @@
-//! Chooses one run of a diagram's statements, writes it as a figure, and says what that omits.
+//! Picks one path through a sequence diagram's blocks, writes it in the figure notation, and reports what it
+//! omits.
 
 use std::collections::BTreeMap;
 
@@ -7,17 +8,17 @@ use super::{Arrow, Block, Diagram, Language, Mistake, Statement, mistake, unclos
 use crate::notation::MAX_LANES;
 use crate::notation::source::spell;
 
-/// How many blocks get a remark, and how many lines a remark lists.
+/// The maximum number of blocks that get their own note, and of line numbers listed in one note.
 const MAX_BLOCKS: usize = 20;
 const MAX_LISTED: usize = 4;
 
-/// A label gets an empty instant for each this many letters.
+/// The number of label characters for which one empty instant is inserted to make space.
 const LETTERS_PER_INSTANT: usize = 17;
 
-/// What is said about some lines. Remarks are listed in this order.
+/// A note for the user about how some lines were translated. Notes are listed in the order of these variants.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Remark {
-    /// How the block on this line is read.
+    /// A block's line number, and a description of how the block was interpreted.
     Block(u32, String),
     LeftOut(&'static str),
     Read(&'static str),
@@ -48,9 +49,9 @@ impl Step {
 #[derive(Default)]
 struct Branch {
     line: u32,
-    /// Its first line.
+    /// The text of the line that opens the branch.
     opening: String,
-    /// The steps of one round are not ordered.
+    /// The branch's steps, grouped into rounds. The steps within a round are concurrent.
     rounds: Vec<Vec<Step>>,
     remarks: Vec<(Remark, u32)>,
 }
@@ -59,13 +60,13 @@ struct Branch {
 struct Run {
     title: String,
     lanes: Vec<Lane>,
-    /// The branch that statements are added to.
+    /// The branch to which statements are currently being added.
     branch: Branch,
-    /// Each open block, the branch around it, and its finished branches.
+    /// The stack of open blocks, each with its enclosing branch and its finished branches.
     open: Vec<(Block, Branch, Vec<Branch>)>,
 }
 
-/// The same diagram with its source and remarks.
+/// Translates `statements`, and returns `diagram` with the resulting source and notes filled in.
 pub(super) fn translate(diagram: Diagram, title: &str, statements: Vec<(u32, Statement)>) -> Diagram {
     let mut run = Run { title: label::plain(title.trim().trim_matches(['"', '\''])), ..Run::default() };
     if let Err(mistake) = run.add_all(&diagram, statements) {
@@ -88,7 +89,7 @@ impl Run {
             }
         }
         while let Some((.., finished)) = self.open.last() {
-            // PlantUML draws a diagram with an open block, and Mermaid does not.
+            // PlantUML accepts an unclosed block, but Mermaid does not.
             if diagram.language == Language::Mermaid {
                 let first = finished.first().unwrap_or(&self.branch);
                 return Err(unclosed(first.line, &first.opening, "end"));
@@ -156,7 +157,8 @@ impl Run {
         Ok(())
     }
 
-    /// The lane of an id, which is added if it is new. An id in quotes may be a lane's name.
+    /// Returns the index of the lane for `id`, adding the lane if it is new. A quoted id may also match a
+    /// lane's display name.
     fn lane(&mut self, id: &str) -> usize {
         let name = label::unquoted(id);
         let known = self.lanes.iter().position(|lane| lane.id == id || Some(lane.name.as_str()) == name);
@@ -196,7 +198,7 @@ impl Run {
         }
     }
 
-    /// Adds the branches of a block that the run takes.
+    /// Closes a block, and appends those of its branches that the chosen path takes.
     fn close(&mut self, block: Block, mut branches: Vec<Branch>) {
         let (line, name) = (branches[0].line, quoted(&branches[0].opening));
         let (taken, says) = match (block, branches.len()) {
@@ -229,7 +231,7 @@ impl Run {
         }
     }
 
-    /// The name of each lane. Lanes that are shown alike also get their ids.
+    /// Returns a unique name for each lane. Lanes with the same display name get their ids appended.
     fn names(&self) -> Vec<String> {
         let mut names = Vec::<String>::new();
         for Lane { id, name, .. } in &self.lanes {
@@ -245,7 +247,8 @@ impl Run {
         names
     }
 
-    /// Writes the figure. A message whose receiver acts later in its round arrives after that round.
+    /// Appends the figure's source lines to `source`. A message whose receiver acts later in the same round
+    /// is delayed until after that round.
     fn write(&self, head: u32, source: &mut Vec<(u32, String)>) {
         if !self.title.is_empty() {
             source.push((head, format!("title \"{}\"", self.title.replace('"', "'"))));
@@ -287,7 +290,8 @@ fn statement(step: &Step, names: &[String], delay: &str) -> String {
     format!("{}{label}", words.trim())
 }
 
-/// A sentence for each block and each way of reading, and one for all that is left out.
+/// Formats the notes as sentences: one per block, one per interpretation rule, and one that lists all
+/// omissions.
 fn sentences(remarks: Vec<(Remark, u32)>) -> Vec<String> {
     let mut grouped = BTreeMap::<Remark, Vec<u32>>::new();
     for (remark, line) in remarks {

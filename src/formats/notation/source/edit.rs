@@ -1,4 +1,4 @@
-//! The edits of a figure, and when they are refused.
+//! The edit operations on a figure, and the reasons for rejecting them.
 
 mod naming;
 mod outage;
@@ -8,84 +8,87 @@ use lightcone_engine::sim::EventKind;
 
 use super::graph::{Graph, Node, Outgoing, Role};
 
-/// An instant on a lane.
+/// A position in a figure: a lane and an instant (time step).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Slot {
     /// The index of the lane.
     pub lane: usize,
-    /// Counted from 0.
+    /// The time step, starting at 0.
     pub instant: u32,
 }
 
-/// Where a message begins or ends.
+/// The position at which a message begins or ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
-    /// At this event. If it can't send or receive, a new event after it does.
+    /// The event with this index. If it cannot send or receive, a new event is added after it.
     Event(usize),
-    /// At a new event.
+    /// A new event at this position.
     Slot(Slot),
-    /// On its way to this lane, at this instant. As a beginning it is a plain slot.
+    /// The message is lost at this instant, on its way to this lane. As a starting point, this is the same as
+    /// `Slot`.
     Lost(Slot),
 }
 
-/// One arrow of a message.
+/// One arrow of a message, which has one arrow per receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arm {
-    /// The arrow to this receive.
+    /// The arrow that ends at the receive event with this index.
     To(usize),
-    /// The arrow from this send that is lost on its way to this lane.
+    /// A lost arrow, identified by the index of its send event and that of its destination lane.
     Lost(usize, usize),
 }
 
-/// A scheme for the names of all events, which are taken lane by lane.
+/// A scheme for naming all events, lane by lane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Naming {
-    /// `a`, `b`, `c`.
+    /// Consecutive letters: `a`, `b`, `c`.
     Letters,
-    /// `p1`, `p2`, `q1`: the lane's initial, or its whole name if two lanes share one.
+    /// The lane's initial and a number: `p1`, `p2`, `q1`. Full lane names are used if two lanes share an
+    /// initial.
     ByLane,
 }
 
-/// A change to a figure. Numbers are indices of events, lanes and cuts.
+/// A change to a figure. Its `usize` fields are indices of events, lanes or cuts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Edit {
     /// Adds a local event.
     Add(Slot),
     /// Moves an event.
     Move(usize, Slot),
-    /// Names an event, or with an empty name unnames it.
+    /// Renames an event. An empty name removes the event's name.
     Rename(usize, String),
     /// Renames every event.
     NameAll(Naming),
-    /// Labels an event, or its message.
+    /// Sets the label of an event or of its message.
     Label(usize, String),
     /// Deletes an event and its arrows.
     Delete(usize),
-    /// Inserts a free instant before an event, on all lanes.
+    /// Inserts an empty time step before an event, on all lanes.
     MakeRoom(usize),
-    /// Adds a message, from and to.
+    /// Adds a message from the first position to the second.
     Send(End, End),
     /// Moves an arrow's tail.
     Tail(Arm, End),
     /// Moves an arrow's head.
     Head(Arm, End),
-    /// Deletes an arrow, and leaves its events.
+    /// Deletes an arrow but keeps its events.
     Unsend(Arm),
-    /// Crashes a lane. A plain event becomes the crash, and any other is followed by it.
+    /// Crashes a lane. An unlabelled local event becomes the crash, and any other event gets the crash after
+    /// it.
     Crash(End),
-    /// Restarts the lane that has crashed for good in this event.
+    /// Adds a restart after the crash event with this index, whose lane has stayed down.
     Restart(usize),
     /// Adds a lane after the others.
     AddLane,
     /// Renames a lane.
     RenameLane(usize, String),
-    /// Moves a lane, from and to.
+    /// Moves a lane from the first index to the second.
     MoveLane(usize, usize),
     /// Deletes a lane with its events.
     DeleteLane(usize),
-    /// Adds a cut with these counts.
+    /// Adds a cut, given the number of events inside it on each lane.
     AddCut(Vec<usize>),
-    /// Gives a cut other counts.
+    /// Sets the number of events inside a cut on each lane.
     MoveCut(usize, Vec<usize>),
     /// Renames a cut.
     RenameCut(usize, String),
@@ -93,36 +96,39 @@ pub enum Edit {
     DeleteCut(usize),
 }
 
-/// Why an edit is not made.
+/// The reason why an edit was rejected.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Refusal {
-    /// A message would not arrive after it was sent.
+    /// A message would arrive no later than it was sent.
     IntoThePast,
-    /// A message would stay on its lane.
+    /// A message would begin and end on the same lane.
     SameLane,
-    /// The send already has an arrow to that lane.
+    /// The send event already has an arrow to the target lane.
     SameReceiver,
-    /// There is an event already.
+    /// The target position is already occupied by an event.
     Taken,
-    /// A delivery would not follow its receive on one lane.
+    /// A delivery would no longer follow its receive event on the same lane.
     Undelivered,
-    /// Another has this name.
+    /// Another event, lane or cut already has this name.
     NameTaken(String),
     /// A lane or a cut would have no name.
     NoName,
-    /// A figure needs a lane.
+    /// The figure's only lane cannot be deleted.
     LastLane,
-    /// The notation's own reason, such as a lane that is down.
+    /// The edited source is invalid, for example because a crashed lane acts. Holds the parser's error
+    /// message.
     Impossible(String),
 }
 
-/// A typed text as a line can hold it.
+/// Normalises typed text for use in a source line: collapses whitespace and control characters, and
+/// straightens quotes.
 fn cleaned(text: &str) -> String {
     let words = text.split(|letter: char| letter.is_whitespace() || letter.is_control());
     Vec::from_iter(words.filter(|word| !word.is_empty())).join(" ").replace(['“', '”', '„'], "\"")
 }
 
-/// A typed name for the item at `index`, unless it is empty or another item's.
+/// Normalises a typed name for the item at `index`. Returns an error if it is empty or belongs to another
+/// item.
 fn unique<'a>(
     typed: &str,
     index: usize,
@@ -137,7 +143,7 @@ fn unique<'a>(
 }
 
 impl Graph {
-    /// Makes an edit, and returns the node that it is about.
+    /// Applies `edit`, and returns the index of the node that it concerns, if any.
     pub(super) fn apply(&mut self, edit: &Edit) -> Result<Option<usize>, Refusal> {
         match *edit {
             Edit::Add(slot) => return self.rearrange(|graph| graph.add(slot)),
@@ -196,7 +202,7 @@ impl Graph {
         Ok(None)
     }
 
-    /// Inserts free instants before one, on all lanes.
+    /// Inserts `count` empty instants before `instant`, on all lanes.
     fn make_room(&mut self, instant: u32, count: u32) {
         self.inserted = (instant, count);
         for node in self.nodes.iter_mut().filter(|node| node.instant >= instant) {
@@ -204,7 +210,7 @@ impl Graph {
         }
     }
 
-    /// Changes events or messages, while the cuts stay where they are drawn.
+    /// Applies `change` to events or messages, and adjusts the cuts so that they stay where they are drawn.
     fn rearrange(
         &mut self,
         change: impl FnOnce(&mut Self) -> Result<usize, Refusal>,
@@ -222,7 +228,8 @@ impl Graph {
         Ok(Some(subject).filter(|&node| self.nodes[node].is_event()))
     }
 
-    /// Checks the order of sends, receives and deliveries, and makes local events of those that have lost their message.
+    /// Checks that each delivery still follows its receive, and turns sends and deliveries that no longer
+    /// have a message into local events.
     fn settle(&mut self) -> Result<(), Refusal> {
         self.is_pinned = true;
         let mut is_received = vec![false; self.nodes.len()];
@@ -265,7 +272,7 @@ impl Graph {
         Slot { lane: self.nodes[node].lane, instant: self.nodes[node].instant }
     }
 
-    /// Adds an event at the first free instant from a slot on.
+    /// Adds an event at the first free instant at or after `slot`.
     fn add_from(&mut self, mut slot: Slot) -> Result<usize, Refusal> {
         while self.occupant(slot).is_some() {
             slot.instant += 1;
@@ -280,7 +287,7 @@ impl Graph {
         outgoing
     }
 
-    /// The lanes that a send has arrows to, once for each.
+    /// Returns the destination lane of each arrow from `send`, including lost arrows.
     fn receivers(&self, send: usize) -> Vec<usize> {
         let mut lanes =
             Vec::from_iter(self.receives(send).into_iter().map(|receive| self.nodes[receive].lane));
@@ -297,9 +304,10 @@ impl Graph {
         if self.receivers(send).contains(&lane) { Err(Refusal::SameReceiver) } else { Ok(()) }
     }
 
-    /// Checks a send whose arrows have changed.
+    /// Checks that every arrow from `send` arrives after it was sent.
     fn check_order(&mut self, send: usize) -> Result<(), Refusal> {
-        // Messages of one name are matched in order, which may no longer be theirs.
+        // Messages that share a name are matched in order, which the edit may have changed. So drop a shared
+        // name.
         let alias = self.outgoing(send).alias.take();
         let is_shared =
             self.nodes.iter().any(|node| matches!(&node.role, Role::Send(other) if other.alias == alias));
@@ -322,7 +330,7 @@ impl Graph {
         let node = &mut self.nodes[event];
         (node.lane, node.instant, node.at) = (to.lane, to.instant, f64::from(to.instant));
         if let Some(send) = send {
-            // Only `+N +N` can say that a message arrives twice.
+            // A message that arrives twice can only be written inline, as `+N +N`.
             let is_inline = self.receivers(send).into_iter().filter(|&lane| lane == to.lane).count() > 1;
             self.nodes[event].role = Role::Receive { send, is_inline };
             self.nodes[event].at -= if is_inline { 1.0 / 3.0 } else { 0.0 };
@@ -333,7 +341,7 @@ impl Graph {
         Ok(event)
     }
 
-    /// The send at an end, which is made if need be.
+    /// Returns the send event at `end`, creating one if necessary.
     fn sender(&mut self, end: End) -> Result<usize, Refusal> {
         let send = match end {
             End::Event(event) if matches!(self.nodes[event].role, Role::Send(_)) => return Ok(event),
@@ -345,7 +353,8 @@ impl Graph {
         Ok(send)
     }
 
-    /// Adds an arrow, and returns its last event. One that is drawn straight across takes one instant.
+    /// Adds an arrow from `send`, and returns its receive event, or `send` if it is lost. An arrow to the
+    /// same instant is given a delay of one instant.
     fn connect(&mut self, send: usize, to: End) -> Result<usize, Refusal> {
         let (sent, slot) = match to {
             End::Event(event) => (self.nodes[send].instant, self.slot(event)),
@@ -373,7 +382,7 @@ impl Graph {
         }
     }
 
-    /// Removes an arrow, and returns its send.
+    /// Removes an arrow, and returns its send event.
     fn disconnect(&mut self, arm: Arm) -> usize {
         let send = self.send_of(arm);
         match arm {
@@ -421,7 +430,7 @@ impl Graph {
         for receive in self.receives(event) {
             self.nodes[receive].role = Role::Local;
         }
-        // An outage or a pause is deleted with both its ends.
+        // Deleting one end of an outage or a pause also deletes the other.
         let on_lane = |other: &usize| self.nodes[*other].lane == self.nodes[event].lane;
         let is_return = |node: &usize| {
             matches!(self.nodes[*node].role, Role::Other(EventKind::Restart | EventKind::Resume))
@@ -449,7 +458,7 @@ impl Graph {
         self.settle()
     }
 
-    /// Moves a lane to an index, or takes it out.
+    /// Moves lane `from` to index `to`, or removes it if `to` is `None`.
     fn reorder(&mut self, from: usize, to: Option<usize>) {
         let mut order = Vec::from_iter((0..self.lanes.len()).filter(|&lane| lane != from));
         to.into_iter().for_each(|to| order.insert(to, from));

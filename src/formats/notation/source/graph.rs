@@ -1,4 +1,4 @@
-//! A figure as nodes that refer to each other by index, whichever way its source spells them.
+//! Represents a figure as nodes that refer to each other by index, independently of how its source is spelt.
 
 use lightcone_analysis::lettered::{self, Cut, Run};
 use lightcone_engine::sim::{EventKind, Trace};
@@ -7,14 +7,15 @@ use crate::notation::lay::Next;
 use crate::notation::line::Verb;
 use crate::notation::{Message, Script, What};
 
-/// The events in the order of the trace, then the ends of stretches, then what an edit adds.
+/// An editable figure. Its nodes are the events in trace order, then the endpoints of time intervals, then
+/// any nodes that an edit adds.
 #[derive(Clone, Debug)]
 pub(super) struct Graph {
     pub(super) lanes: Vec<String>,
     pub(super) nodes: Vec<Node>,
-    /// `None` for one that is deleted.
+    /// The figure's cuts, with `None` in place of a deleted one.
     pub(super) cuts: Vec<Option<Cut>>,
-    /// Where empty instants were inserted, and how many.
+    /// The instant before which an edit inserted empty instants, and their number.
     pub(super) inserted: (u32, u32),
     pub(super) is_pinned: bool,
 }
@@ -22,15 +23,16 @@ pub(super) struct Graph {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Node {
     pub(super) lane: usize,
-    /// The instant of its line; of an inline receive, that of the next line.
+    /// The instant of the node's source line. For an inline receive, it is the instant just after the
+    /// arrival.
     pub(super) instant: u32,
-    /// The column at which it is drawn.
+    /// The diagram column at which the node is drawn.
     pub(super) at: f64,
     pub(super) name: String,
     pub(super) reading: String,
     pub(super) label: String,
     pub(super) role: Role,
-    /// The index of its statement in the script, if it had one.
+    /// The index of the node's statement in the original script, if it had one.
     pub(super) statement: Option<usize>,
 }
 
@@ -38,10 +40,10 @@ pub(super) struct Node {
 pub(super) enum Role {
     #[default]
     Local,
-    /// A crash, a timer and the like.
+    /// Another kind of event on one lane, such as a crash or a timer.
     Other(EventKind),
     Send(Outgoing),
-    /// An inline receive has no statement: its send says `+N`.
+    /// A receive event. An inline one has no statement of its own, and is written as `+N` on its send.
     Receive {
         send: usize,
         is_inline: bool,
@@ -55,10 +57,10 @@ pub(super) enum Role {
     Deleted,
 }
 
-/// What a send says beside its receives.
+/// The properties of a send other than its receive events: its name and its losses.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Outgoing {
-    /// The name behind `as`.
+    /// The message's name, as given with `as`.
     pub(super) alias: Option<String>,
     pub(super) lost_to: Vec<usize>,
     pub(super) by: String,
@@ -85,7 +87,7 @@ impl Node {
         matches!(self.role, Role::Receive { is_inline: true, .. })
     }
 
-    /// The send, if this is a receive.
+    /// Returns the index of the matching send, if this node is a receive.
     pub(super) fn send(&self) -> Option<usize> {
         match self.role {
             Role::Receive { send, .. } => Some(send),
@@ -162,23 +164,24 @@ impl Graph {
         Self::new(&run.lanes, nodes, &run.cuts, true)
     }
 
-    /// The node that holds an event's label: a receive without its own shows that of its send.
+    /// Returns the node that holds the label of `event`. A receive without its own label uses that of its
+    /// send.
     pub(super) fn labelled(&self, event: usize) -> usize {
         self.nodes[event].send().filter(|_| self.nodes[event].label.is_empty()).unwrap_or(event)
     }
 
-    /// The receives of a send.
+    /// Returns the indices of the receive events that match `send`.
     pub(super) fn receives(&self, send: usize) -> Vec<usize> {
         (0..self.nodes.len()).filter(|&node| self.nodes[node].send() == Some(send)).collect()
     }
 
-    /// The columns of a lane's events, which are sorted until an edit moves one.
+    /// Returns the columns of the events on `lane`. They are sorted unless an edit has moved an event.
     pub(super) fn columns(&self, lane: usize) -> Vec<f64> {
         self.nodes.iter().filter(|node| node.lane == lane && node.is_event()).map(|node| node.at).collect()
     }
 }
 
-/// The role of a statement's event. `send` is its cause if it is a receive.
+/// Returns the role of the event for statement `index`. If it is a receive, `send` is the index of its send.
 fn role(script: &Script, index: usize, send: usize, earlier: &[Node]) -> Role {
     let statement = &script.deeds[index];
     match &statement.what {

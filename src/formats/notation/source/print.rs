@@ -1,4 +1,4 @@
-//! Prints an edited graph, with as much of the former source as still holds.
+//! Prints an edited graph as source, preserving as much of the original text as possible.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -7,15 +7,15 @@ use super::graph::Graph;
 use super::{Document, spell};
 use crate::notation::line::{Line, MAX_INSTANTS};
 
-/// The instant of the lines that stay at the end.
+/// A sentinel instant for lines that must stay at the end of the source.
 const END: u32 = u32::MAX;
 
-/// What is printed at one instant.
+/// The source lines and statements to print at one instant.
 #[derive(Default)]
 struct Instant {
-    /// The lines that take no time.
+    /// The lines that take no time, such as titles and cuts. They are printed before the statements.
     above: Vec<String>,
-    /// The nodes that have a statement here.
+    /// The indices of the nodes that have a statement at this instant.
     nodes: Vec<usize>,
     comments: Vec<String>,
 }
@@ -78,17 +78,17 @@ pub(super) fn source(before: &Document, graph: &Graph) -> String {
     out
 }
 
-/// A line's comment in a form that may follow any statement, or nothing.
+/// Returns the comment of a source line, formatted for appending to any statement, or an empty string.
 fn comment(before: &Document, lines: &[&str], line: usize) -> String {
     let rest: String = lines[line].chars().skip(before.script.lines[line].2).collect();
     rest.trim().strip_prefix('#').map(|words| format!(" # {}", words.trim_start())).unwrap_or_default()
 }
 
-/// All but the statements: comments, title, lanes and cuts.
+/// Builds the timeline of everything except statements: comments, the title, the lanes and the cuts.
 fn other_lines(before: &Document, graph: &Graph, lines: &[&str]) -> Timeline {
     let (script, mut timeline) = (&before.script, Timeline::new());
     let first = script.deeds.first().map_or(usize::MAX, |statement| statement.line as usize);
-    // A comment follows a statement of its line.
+    // A trailing comment moves with one of the statements on its line.
     let mut moved_to = vec![None; lines.len()];
     for node in graph.nodes.iter().filter(|node| node.is_event()) {
         if let Some(statement) = node.statement {
@@ -124,13 +124,14 @@ fn other_lines(before: &Document, graph: &Graph, lines: &[&str]) -> Timeline {
     let added = graph.cuts[script.cuts.len()..].iter().flatten().map(|cut| spell::cut(cut, &graph.lanes));
     timeline.entry(END).or_default().above.extend(added);
     let head = &mut timeline.entry(0).or_default().above;
-    // Without the list, moving a lane's first statement would reorder the lanes.
+    // Without a `lanes` line, moving a lane's first statement would reorder the lanes.
     head.extend((!script.is_closed).then(|| spell::lanes(&graph.lanes)));
     head.extend((graph.is_pinned && !script.is_pinned).then(|| "pinned".to_owned()));
     timeline
 }
 
-/// Lets instants pass. Without any, the comment gets a line of its own.
+/// Appends `wait` lines that add up to `instants`, followed by `comment`. If `instants` is 0, the comment
+/// gets its own line.
 pub(super) fn wait(out: &mut String, mut instants: u32, comment: &str) {
     while instants > MAX_INSTANTS {
         wait(out, MAX_INSTANTS, "");

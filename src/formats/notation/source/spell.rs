@@ -1,4 +1,4 @@
-//! The standard spelling of statements.
+//! Formats statements in the canonical form of the figure notation.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
@@ -8,7 +8,8 @@ use lightcone_analysis::lettered::Cut;
 use super::graph::{Graph, Node, Outgoing, Role};
 use crate::notation::line::{VERBS, Verb, spelt, statements_in};
 
-/// Whether a name needs quotes at some places of a line: a keyword, or the sign of a list.
+/// Returns whether `name` needs quotes in some positions, because it could be read as a keyword or a list
+/// marker.
 pub(super) fn is_ambiguous(name: &str) -> bool {
     let keywords = ["title", "lanes", "wait", "pinned", "cut", "as", "by", "after", "*"];
     let mut words = keywords.into_iter().chain(VERBS.map(|(verb, _)| verb));
@@ -37,7 +38,7 @@ pub(super) fn cut(cut: &Cut, lanes: &[String]) -> String {
     format!("cut {}: {}", name(&cut.name), Vec::from_iter(counts).join(", "))
 }
 
-/// The statement of each node; empty for one that has none.
+/// Formats the statement of each node. A node without a statement gets an empty string.
 pub(super) fn statements(graph: &Graph) -> Vec<String> {
     let mut receives: Vec<Vec<&Node>> = vec![Vec::new(); graph.nodes.len()];
     for (send, node) in graph.nodes.iter().filter_map(|node| Some((node.send()?, node))) {
@@ -77,7 +78,8 @@ pub(super) fn statements(graph: &Graph) -> Vec<String> {
     graph.nodes.iter().enumerate().map(statement).collect()
 }
 
-/// The name behind `as`, for each send that has one or can't be referred to by its own name.
+/// Returns the `as` name of each send that has one, generating one for each send that a later line cannot
+/// refer to by its event name.
 fn aliases(graph: &Graph, receives: &[Vec<&Node>]) -> BTreeMap<usize, String> {
     let mut aliases = BTreeMap::new();
     for (index, node) in graph.nodes.iter().enumerate().filter(|(index, _)| !receives[*index].is_empty()) {
@@ -98,7 +100,7 @@ fn aliases(graph: &Graph, receives: &[Vec<&Node>]) -> BTreeMap<usize, String> {
     aliases
 }
 
-/// A lane with the names of these events on it, and their clock reading.
+/// Formats the lane of `nodes`, followed by their event names and their clock reading.
 fn subject(graph: &Graph, nodes: &[&Node]) -> String {
     let mut words = name(&graph.lanes[nodes[0].lane]);
     let named = nodes.iter().rposition(|node| !node.name.is_empty()).map_or(0, |last| last + 1);

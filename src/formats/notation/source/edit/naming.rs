@@ -1,4 +1,4 @@
-//! The names of events: a scheme for all, and the one that continues those in use.
+//! Names events, either all at once by a scheme, or by continuing the scheme that is already in use.
 
 use std::collections::BTreeSet;
 
@@ -6,14 +6,14 @@ use lightcone_analysis::lettered::free_names;
 
 use super::{Graph, Naming};
 
-/// `p` and 12 for `p12`.
+/// Splits a name such as `p12` into its prefix `p` and its number 12.
 fn numbered(name: &str) -> Option<(&str, u32)> {
     let stem = name.trim_end_matches(|letter: char| letter.is_ascii_digit());
     Some((stem, name[stem.len()..].parse().ok()?))
 }
 
 impl Graph {
-    /// What stands before the number on each lane, by [`Naming::ByLane`].
+    /// Returns each lane's prefix for event names under [`Naming::ByLane`].
     fn stems(&self) -> Vec<String> {
         let initial =
             |lane: &String| lane.to_lowercase().chars().next().filter(|letter| letter.is_alphabetic());
@@ -37,7 +37,8 @@ impl Graph {
         }
     }
 
-    /// The name of a new event: its lane's next number where most names are numbered so, and else a free letter.
+    /// Chooses a name for a new event on `lane`: the lane's next number if most names are numbered by lane,
+    /// and otherwise an unused letter.
     pub(super) fn next_name(&self, lane: usize) -> String {
         let (named, usual) =
             (Vec::from_iter(self.nodes.iter().filter(|node| !node.name.is_empty())), self.stems());
@@ -49,12 +50,12 @@ impl Graph {
         };
         let stems = Vec::from_iter((0..self.lanes.len()).map(stem_on));
         let following = Vec::from_iter(numbers.iter().filter(|(lane, (stem, _))| stems[*lane] == Some(stem)));
-        // A single name such as `m1` is no scheme yet.
+        // A single name such as `m1` does not establish a scheme.
         let is_chance = matches!(following[..], [(lane, (stem, _))] if *stem != usual[*lane]);
         if is_chance || 2 * following.len() <= named.len() {
             return free_names(named.iter().map(|node| &*node.name).collect()).next().unwrap_or_default();
         }
-        // An empty lane joins a series that runs through several, such as `e1`, `e2`.
+        // A lane without numbered names continues a series that spans several lanes, such as `e1`, `e2`.
         let shared = stems
             .iter()
             .flatten()

@@ -1,14 +1,15 @@
-//! Crashes and restarts.
+//! The edits that add a crash or a restart to a figure.
 
 use lightcone_engine::sim::EventKind;
 
 use super::{Arm, End, Graph, Refusal, Role, Slot};
 
-/// How many instants after its crash a lane is restarted.
+/// The number of instants between a crash and a newly added restart.
 const OUTAGE: u32 = 2;
 
 impl Graph {
-    /// A lane that only receives afterwards stays down, and those messages are lost. Any other restarts before its next event.
+    /// Adds a crash at `at`. If the lane only receives messages afterwards, it stays down and they are lost.
+    /// Otherwise it restarts before its next event.
     pub(super) fn crash(&mut self, at: End) -> Result<Option<usize>, Refusal> {
         let (slot, plain, since) = match at {
             End::Event(event) => {
