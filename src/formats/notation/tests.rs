@@ -50,7 +50,7 @@ fn a_message_arrives_before_the_next_line() {
 }
 
 #[test]
-fn what_stands_on_one_line_happens_at_once() {
+fn statements_on_one_line_are_simultaneous() {
     check("a -> b: x & b -> a: y", "0 a send x\n0 b send y\n8 b receive from a x\n8 a receive from b y");
     // Arrivals on one lane are spaced out for their arrowheads, but still precede the next line.
     check(
@@ -66,7 +66,7 @@ fn what_stands_on_one_line_happens_at_once() {
 }
 
 #[test]
-fn messages_are_late_doubled_or_lost() {
+fn messages_can_be_delayed_duplicated_or_lost() {
     check(
         "a -> b +3: slow\na -> b: quick",
         "0 a send slow\n12 a send quick\n20 b receive from a quick\n32 b receive from a slow",
@@ -88,7 +88,7 @@ fn copies_of_a_broadcast_arrive_at_different_times() {
 }
 
 #[test]
-fn of_two_that_are_due_the_one_that_took_longer_comes_later() {
+fn slower_of_two_messages_due_together_arrives_last() {
     check(
         "a -> b +2: slow\na -> b: fast",
         "0 a send slow\n12 a send fast\n19 b receive from a fast\n22 b receive from a slow",
@@ -96,7 +96,7 @@ fn of_two_that_are_due_the_one_that_took_longer_comes_later() {
 }
 
 #[test]
-fn a_message_with_a_name_arrives_where_it_is_said() {
+fn named_message_arrives_at_its_receives_line() {
     check(
         "a -> b as m: slow\na -> b: fast\nb: works\nb receives m\nb delivers m",
         "0 a send slow\n12 a send fast\n20 b receive from a fast\n24 b local works\n36 b receive from a slow\n\
@@ -108,12 +108,12 @@ fn a_message_with_a_name_arrives_where_it_is_said() {
 }
 
 #[test]
-fn messages_come_from_outside_and_go_there() {
+fn messages_can_enter_and_leave_the_figure() {
     check("-> b: ask\nb ->: answer", "0 b receive ask\n12 b send answer");
 }
 
 #[test]
-fn clocks_are_read_and_stretches_of_time_are_marked() {
+fn clock_readings_and_time_intervals_are_recorded() {
     let figure = read("a @10:05: looks\na begins lease\nwait 2\na ends lease\na @17 -> b: x").expect("fine");
     let readings: Vec<Vec<(&str, &str)>> =
         figure.trace.events().map(|event| figure.trace.fields(event).collect()).collect();
@@ -130,7 +130,7 @@ fn clocks_are_read_and_stretches_of_time_are_marked() {
 }
 
 #[test]
-fn lanes_do_more_than_send() {
+fn event_keywords_produce_local_events_and_outages() {
     check(
         "a: thinks\nwait 2\na decides: enough\na writes\na timer: t\na crashes\na restarts\na pauses\na resumes",
         "0 a local thinks\n36 a decide enough\n48 a write\n60 a timer t\n72 a crash\n84 a restart\n96 a pause\n108 a resume",
@@ -142,7 +142,7 @@ fn lanes_do_more_than_send() {
 }
 
 #[test]
-fn names_texts_and_comments() {
+fn quoted_names_labels_and_comments_are_parsed() {
     let text = "# a figure\ntitle Two & two # no more\nlanes \"ground station\", b-1 c\n\n\"ground station\"->b-1:\"a & b # c\" # said\n\
                 b-1->c: #1 & c: b#2";
     let figure = read(text).expect("fine");
@@ -160,7 +160,7 @@ fn names_texts_and_comments() {
 }
 
 #[test]
-fn mistakes_are_told_with_line_and_column() {
+fn errors_report_their_line_and_column() {
     mistake("", 1, 1, "nothing happens");
     mistake("lanes a, b\na -> c: x", 2, 6, "there is no lane \"c\"; choose one of a, b");
     mistake("a -> b: x\nlanes a, b", 2, 1, "before anything happens");
@@ -188,7 +188,7 @@ fn mistakes_are_told_with_line_and_column() {
 }
 
 #[test]
-fn no_event_stands_on_the_way_of_a_message_that_passes_by() {
+fn events_are_moved_off_arrows_that_cross_their_lane() {
     check(
         "lanes a, b, c\na -> c as m: far\nb: near\nc receives m\nb: later",
         "0 a send far\n15 b local near\n24 c receive from a far\n36 b local later",
@@ -196,7 +196,7 @@ fn no_event_stands_on_the_way_of_a_message_that_passes_by() {
 }
 
 #[test]
-fn clocks_of_receivers_and_names_of_messages_are_those_of_textbooks() {
+fn textbook_style_receiver_clocks_and_message_names_are_parsed() {
     let figure =
         read("P1 @6 -> P2 @16, P3 @20 +2: m1\nP2 @24 -> P1 as m'\nP1 @30 receives m'").expect("a figure");
     let trace = &figure.trace;
@@ -208,7 +208,7 @@ fn clocks_of_receivers_and_names_of_messages_are_those_of_textbooks() {
 }
 
 #[test]
-fn a_pinned_event_stays_where_a_message_passes() {
+fn pinned_events_are_not_moved_off_crossing_arrows() {
     let lines = "lanes a, b, c\na -> c as m\nb does\nc receives m";
     check(lines, "0 a send m\n15 b local\n24 c receive from a m");
     for pinned in ["pinned", "Pinned # by hand"] {
@@ -219,7 +219,7 @@ fn a_pinned_event_stays_where_a_message_passes() {
 }
 
 #[test]
-fn a_message_is_lost_after_some_lines() {
+fn after_keyword_sets_the_time_of_a_loss() {
     let trace = read("wait\na -x b by rain after 3: gone\nb does").expect("a figure").trace;
     let loss = trace.fate(trace.message_ids().next().expect("a message"))[0];
     assert_eq!((loss.at.0, loss.fault), (4 * INSTANT, "rain"));
@@ -232,7 +232,7 @@ fn a_message_is_lost_after_some_lines() {
 }
 
 #[test]
-fn each_advice_leads_to_a_line_that_is_read() {
+fn following_each_errors_advice_gives_a_valid_source() {
     for (wrong, advice, mended) in [
         ("P begins hard work", "`a begins \"hard work\"`", "P begins \"hard work\""),
         ("P begins: work", "without a `:`", "P begins work"),
