@@ -1,4 +1,4 @@
-//! The built binary as a shell, a teacher's script and CI see it: arguments, stdout, stderr and exit status.
+//! End-to-end tests of the `lightcone` binary: its arguments, stdout, stderr and exit status.
 
 mod cancel;
 mod challenge;

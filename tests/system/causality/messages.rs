@@ -1,5 +1,4 @@
-//! Lists of messages in trouble, arrivals before sends by wall clock, and counts, each against a plain look
-//! at every message.
+//! Checks message anomalies, wall-clock inversions and statistics against a naive scan of every message.
 
 use lightcone::analysis::anomalies::{self, Backward, TroubleKind};
 use lightcone::analysis::{Statistics, Trouble};
@@ -14,8 +13,8 @@ pub fn hold(run: &Run) {
     assert_counts(run);
 }
 
-/// A message arrives before it was sent by wall clock exactly when its sender's clock is ahead of its
-/// receiver's by more than it took.
+/// Asserts that a message appears to arrive before it was sent exactly when the sender's clock is ahead of
+/// the receiver's by more than the message's latency.
 fn assert_backward(run: &Run) {
     let trace = run.trace();
     let listed: Vec<Backward> = anomalies::backward(trace).collect();
@@ -71,7 +70,8 @@ fn assert_troubles(run: &Run) {
     }
 }
 
-/// The first message of the same pair that was sent later and received earlier.
+/// Returns the first message with the same sender and receiver that was sent after `message` but received
+/// before it.
 fn first_to_overtake(run: &Run, message: MessageId, received: EventId) -> Option<MessageId> {
     let trace = run.trace();
     let ends = |message| (trace.sender(message), trace.receiver(message));
@@ -99,7 +99,7 @@ fn assert_counts(run: &Run) {
     assert_eq!(counts.nodes.iter().map(|node| node.lost).sum::<u32>(), messages.lost);
 }
 
-/// The cases together show every kind of trouble.
+/// Asserts that the runs together include every kind of message anomaly.
 pub fn assert_variety(all: &[Run]) {
     let mut counts = [0; 4];
     for run in all {

@@ -1,4 +1,4 @@
-//! Shapes that were drawn, against a search that tries everything.
+//! Checks the matching of user-drawn event patterns against a brute-force search.
 
 use std::collections::BTreeSet;
 
@@ -17,7 +17,7 @@ fn firsts(shape: &Trace, trace: &Trace) -> BTreeSet<EventId> {
     pattern.find(trace, &Causality::of(trace)).first_events().collect()
 }
 
-/// What is before what, by following every cause.
+/// Returns the happened-before relation as a matrix, computed as the transitive closure of direct causes.
 fn reach(trace: &Trace) -> Vec<Vec<bool>> {
     let mut before = vec![vec![false; trace.len()]; trace.len()];
     for event in trace.events() {
@@ -30,7 +30,7 @@ fn reach(trace: &Trace) -> Vec<Vec<bool>> {
     before
 }
 
-/// A part of an event of a shape: the event, and the message that it sends or receives.
+/// One role of an event in a pattern: sending a message, receiving a message, or neither.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Part {
     Alone(EventId),
@@ -67,7 +67,7 @@ fn parts(shape: &Trace) -> Vec<Part> {
     all
 }
 
-/// All ways to choose so many different things out of `of`, in order.
+/// Returns every ordered selection of `many` distinct indices from `0..of`.
 fn choices(of: usize, many: usize) -> Vec<Vec<usize>> {
     if many == 0 {
         return vec![Vec::new()];
@@ -79,7 +79,8 @@ fn choices(of: usize, many: usize) -> Vec<Vec<usize>> {
     all
 }
 
-/// The same as `firsts`, by trying all lanes, all messages and all events.
+/// Returns the first event of each match of `shape` in `trace`, by trying every assignment of lanes, messages
+/// and events.
 fn by_trying_all(shape: &Trace, trace: &Trace) -> BTreeSet<EventId> {
     let (parts, order, wanted) = (parts(shape), reach(trace), reach(shape));
     let mut found = BTreeSet::new();
@@ -173,7 +174,7 @@ fn holds(
     })
 }
 
-/// Lines of a figure on so many lanes.
+/// Generates the source of a random figure with a bounded number of lanes and lines.
 fn lines(lanes: usize, most: usize) -> impl Strategy<Value = String> {
     let line = (0..lanes, 0..lanes, 0..10_u8, 0..lanes).prop_map(move |(from, to, what, third)| {
         let (from, to, third) = (["a", "b", "c"][from], ["a", "b", "c"][to], ["a", "b", "c"][third]);

@@ -1,4 +1,4 @@
-//! Random runs: networks, faults, clocks that are wrong, and a hand that meddles and winds back.
+//! Generates runs with random networks, faults, clock errors, user actions and rewinds.
 
 use std::sync::Arc;
 
@@ -11,17 +11,17 @@ use lightcone::sim::{
 use crate::causality::CASES;
 use crate::players::{faults_with, gossip};
 
-/// A run that was played, and the analyses that grew with it.
+/// A random run, with the analyses that were built incrementally during it.
 pub struct Run {
     pub seed: u64,
     pub recording: Recording,
-    /// Read again and again while the run went on, back and astray.
+    /// The causality index, updated repeatedly during the run, including after rewinds and branches.
     pub causality: Causality,
     pub stamps: Stamps,
 }
 
 impl Run {
-    /// The case of this number.
+    /// Generates and simulates the test case for `seed`.
     pub fn of(seed: u64) -> Self {
         let mut draw = CASES.draw(seed, "run");
         let recording = Recording::new(Arc::new(setup(seed, &mut draw)));
@@ -36,7 +36,7 @@ impl Run {
         self.recording.engine().trace()
     }
 
-    /// A stream of chance for checks by sample.
+    /// Returns a random stream for sampling-based checks.
     pub fn draw(&self) -> Draw {
         CASES.draw(self.seed, "check")
     }
@@ -46,7 +46,7 @@ impl Run {
         for _ in 0..3_000 {
             if draw.below(eager) == 0 {
                 let act = act(&self.recording, draw);
-                // What can't be done changes nothing.
+                // An impossible act is rejected without any effect.
                 let _ = self.recording.act(&act);
             }
             if draw.below(60) == 0 {
@@ -64,7 +64,7 @@ impl Run {
             }
         }
         if draw.below(3) == 0 {
-            // The run ends wound back, with a future that is kept and does not count.
+            // End in a rewound state, so the trace still stores later events that analyses must ignore.
             self.read();
             let turn = self.recording.position().turn;
             let turn = draw.between(turn * 3 / 4, turn);
@@ -80,7 +80,7 @@ impl Run {
     }
 }
 
-/// The cases together show what the checks are about.
+/// Asserts that the runs together cover the situations under test, such as crashes, partitions and branches.
 pub fn assert_variety(all: &[Run]) {
     let any = |what: &str, is_it: &dyn Fn(&Run) -> bool| {
         let count = all.iter().filter(|run| is_it(run)).count();
@@ -114,7 +114,7 @@ fn setup(seed: u64, draw: &mut Draw) -> Setup {
     let long = Duration::millis(draw.between(50, 400));
     let mut setup = gossip(topology, long, faults_with(&broken, &dials));
     for node in &mut setup.nodes {
-        // A third of the runs have right clocks.
+        // A third of the runs have no clock offset or drift.
         if !seed.is_multiple_of(3) {
             node.clock.offset_ns = draw.below(60_000_000) as i64 - 30_000_000;
             node.clock.drift_ppb = draw.below(200_000_000) as i64 - 100_000_000;
@@ -144,7 +144,7 @@ fn topology(draw: &mut Draw) -> Topology {
     topology
 }
 
-/// Something that a hand may do; it may turn out that it can't.
+/// Generates a random user action, which may be invalid in the current state.
 fn act(recording: &Recording, draw: &mut Draw) -> Act {
     let engine = recording.engine();
     let node = NodeId(draw.below(engine.setup().nodes.len() as u64) as u16);

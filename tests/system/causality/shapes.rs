@@ -1,4 +1,5 @@
-//! Shapes and searches against their definitions: pairs and stretches of events, looked at one by one.
+//! Checks built-in event patterns (`Shape`) and search queries against naive implementations of their
+//! definitions.
 
 use std::collections::BTreeSet;
 
@@ -27,7 +28,7 @@ pub fn hold(run: &Run, walk: &Walk<'_>) {
     assert_searches(run, &shapes);
 }
 
-/// What the cases show together.
+/// Asserts that every built-in event pattern occurs in at least two of the runs.
 pub fn assert_variety(all: &[Run]) {
     for shape in Shape::ALL {
         let has = |run: &&Run| {
@@ -39,13 +40,15 @@ pub fn assert_variety(all: &[Run]) {
     }
 }
 
-/// Messages with the event of their send and of their first receive.
+/// Returns each delivered message with its send event and first receive event.
 fn arrived(trace: &Trace) -> Vec<(MessageId, EventId, EventId)> {
     trace.message_ids().filter_map(|m| Some((m, trace.sent(m)?, trace.first_arrival(m)?))).collect()
 }
 
-/// The events of requests with their replies, and of requests whose replies were lost. Each message is asked what its
-/// sender did last with the receiver: if it heard from it a message that is no reply itself, this one is the reply.
+/// Returns the events of completed request–reply exchanges, and the events of exchanges whose reply was lost.
+///
+/// A message is a reply if its sender's previous interaction with the receiver was to receive a message that
+/// is not itself a reply.
 fn replies(trace: &Trace) -> (BTreeSet<EventId>, BTreeSet<EventId>) {
     fn request(trace: &Trace, message: MessageId) -> Option<MessageId> {
         let (own, other) = (trace.sender(message), trace.receiver(message));
@@ -94,8 +97,8 @@ fn crossings(walk: &Walk<'_>) -> BTreeSet<EventId> {
     events
 }
 
-/// A message whose send happened before another's to the same node, and that arrived behind it: its receive, and
-/// of those that overtook it the first.
+/// Finds causal delivery violations, in which a message is overtaken by a causally later one to the same
+/// node. Returns the receive events of each late message and of the first message that overtook it.
 fn violations(walk: &Walk<'_>) -> BTreeSet<EventId> {
     let trace = walk.trace;
     let mut events = BTreeSet::new();
@@ -121,7 +124,8 @@ fn duplicates(trace: &Trace) -> BTreeSet<EventId> {
     all.filter(|arrivals| arrivals.len() > 1).flatten().collect()
 }
 
-/// The events of one kind between two of another, on one node, that concern at least three others.
+/// Finds broadcasts or gathers: events of `kind` on one node that involve at least three other nodes, with no
+/// event of kind `end` between them.
 fn stretches(trace: &Trace, kind: EventKind, end: EventKind) -> BTreeSet<EventId> {
     let mut found = BTreeSet::new();
     for node in NodeId::first(trace.nodes()) {
@@ -144,7 +148,8 @@ fn stretches(trace: &Trace, kind: EventKind, end: EventKind) -> BTreeSet<EventId
     found
 }
 
-/// Every lost message is a lost request or a lost reply, and nothing else is lost.
+/// Asserts that every lost message is classified as a lost request or a lost reply, and that every lost
+/// request was really lost.
 fn assert_lost(trace: &Trace, requests: &BTreeSet<EventId>, replies: &BTreeSet<EventId>) {
     let is_lost = |message: &MessageId| trace.state(*message) == MessageState::Lost;
     for sent in trace.message_ids().filter(is_lost).filter_map(|message| trace.sent(message)) {

@@ -1,5 +1,5 @@
-//! The oracle of the oracle: for every event the set of all that could have caused it, found by walking back
-//! along the arrows, and everything else by looking at all events. Slow, and plain to see that it is right.
+//! A slow but simple reference implementation of happened-before. It finds each event's causal past by graph
+//! traversal, and answers other queries by scanning all events.
 
 use std::collections::VecDeque;
 
@@ -9,7 +9,7 @@ use lightcone::sim::Trace;
 
 pub struct Walk<'a> {
     pub trace: &'a Trace,
-    /// For each event, whether each event is in its past.
+    /// `pasts[a][b]` is true if event `b` happened before event `a`.
     pasts: Vec<Vec<bool>>,
 }
 
@@ -49,7 +49,8 @@ impl<'a> Walk<'a> {
         self.trace.events().filter(|other| self.before(event, *other)).collect()
     }
 
-    /// How many events of each node are in the past of an event, itself included.
+    /// Returns the vector timestamp of `event`: the number of events of each node in its causal past,
+    /// including itself.
     pub fn vector(&self, event: EventId) -> Vec<u32> {
         let mut counts = vec![0; self.trace.nodes()];
         counts[self.trace.node(event).index()] += 1;
@@ -57,7 +58,7 @@ impl<'a> Walk<'a> {
         counts
     }
 
-    /// For each event, how many events the longest chain has that ends in it.
+    /// Returns, for each event, the length of the longest causal chain that ends in it.
     pub fn heights(&self) -> Vec<u64> {
         let mut heights: Vec<u64> = Vec::new();
         for event in self.trace.events() {
@@ -67,7 +68,8 @@ impl<'a> Walk<'a> {
         heights
     }
 
-    /// How many events the shortest chain from one event to another has, by walking forward.
+    /// Returns the number of events in the shortest causal chain between two events, or `None` if there is no
+    /// chain.
     pub fn distance(&self, from: EventId, to: EventId) -> Option<usize> {
         let mut effects = vec![Vec::new(); self.trace.len()];
         for event in self.trace.events() {
@@ -87,7 +89,7 @@ impl<'a> Walk<'a> {
         Some(length[to.index()]).filter(|length| *length > 0)
     }
 
-    /// The first event of a node that another could have caused.
+    /// Returns the first event on `node` that is in the causal future of `event`.
     pub fn first_to_know(&self, node: NodeId, event: EventId) -> Option<EventId> {
         self.future(event).into_iter().find(|effect| self.trace.node(*effect) == node)
     }

@@ -1,4 +1,4 @@
-//! Ctrl-C while runs are counted: what was counted until then is told, and nothing of it is lost.
+//! Checks that batch commands report their partial results when interrupted with Ctrl-C.
 
 #![cfg(unix)]
 
@@ -10,16 +10,16 @@ use serde_json::Value;
 
 use super::{json, number, rows};
 
-/// A scene whose runs take long, and as many of them as may be asked for.
+/// A slow scene and the largest allowed seed range, so that a command is still running when interrupted.
 const SCENE: &str = "cascade";
 const ENDLESS: &str = "0..1000000";
 const RUNS: i64 = 1_000_000;
 
-/// What SIGINT is called by those who send it, and the number by which a process that it ended is known.
+/// SIGINT as a `kill` argument and as a signal number.
 const SIGNAL: (&str, i32) = ("-INT", 2);
 
-/// What a command says that is cancelled while it counts. How long it takes to begin is up to the machine: if the signal
-/// came before it listens or has counted anything, it is tried again with more patience.
+/// Runs a command, interrupts it with SIGINT and returns its output. Retries with a longer delay if the
+/// signal arrived before the handler was installed or any work was done.
 fn cancelled(args: &[&str]) -> Output {
     for patience in [125, 250, 500, 1_000, 2_000, 4_000, 8_000, 16_000] {
         let child = Command::new(env!("CARGO_BIN_EXE_lightcone"))
@@ -29,7 +29,7 @@ fn cancelled(args: &[&str]) -> Output {
             .spawn()
             .expect("the binary starts");
         std::thread::sleep(Duration::from_millis(patience));
-        // The shell's own `kill`, since a small system has no program of that name.
+        // Use the shell's built-in `kill`, because minimal systems lack the executable.
         let sent = Command::new("sh").args(["-c", &format!("kill {} {}", SIGNAL.0, child.id())]).status();
         assert!(sent.expect("every Unix has it").success(), "{args:?} ended by itself");
         let output = child.wait_with_output().expect("it ends");
@@ -42,7 +42,8 @@ fn cancelled(args: &[&str]) -> Output {
     panic!("{args:?} never counted")
 }
 
-/// Checks what is said beside the figures, and gives how many runs were counted.
+/// Checks the exit status and cancellation notice of an interrupted command, and returns the number of
+/// completed runs.
 fn counted(output: &Output, report: &Value, asked: i64) -> i64 {
     assert_eq!(output.status.code(), Some(130));
     assert_eq!((report["complete"].as_bool(), number(report, "runs_asked")), (Some(false), asked));
@@ -64,7 +65,7 @@ fn a_sweep_tells_the_first_seeds_that_it_counted() {
         let sum: i64 = ["held", "broken", "undecided"].map(|field| number(claim, field)).iter().sum();
         assert_eq!(sum, counted);
     }
-    // Those are the figures of a sweep over as many seeds, which is complete.
+    // The partial results must equal those of a complete sweep over the same number of seeds.
     let whole = json(&["sweep", SCENE, "--seeds", &format!("0..{counted}"), "--json"]);
     assert_eq!((whole["complete"].as_bool(), &whole["claims"]), (Some(true), &report["claims"]));
 }

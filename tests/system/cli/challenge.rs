@@ -1,4 +1,4 @@
-//! `judge` and `run` for a text with a workload.
+//! Tests the `judge` and `run` commands on programs that declare a workload.
 
 use super::{json, keys, lightcone, refused, rows, word};
 

@@ -1,4 +1,4 @@
-//! `check`: which promises a history keeps, why not, and what is refused.
+//! Tests the `check` command: consistency verdicts for histories, their explanations, and rejected input.
 
 mod long;
 mod meaning;
@@ -6,7 +6,7 @@ mod textbook;
 
 use super::*;
 
-/// Writes a history into a folder of its own and gives its path.
+/// Writes a history to a file in a temporary folder and returns its path.
 fn file(name: &str, text: &str) -> String {
     let folder = std::env::temp_dir().join(format!("lightcone-check-{}", std::process::id()));
     std::fs::create_dir_all(&folder).expect("a folder");
@@ -15,7 +15,7 @@ fn file(name: &str, text: &str) -> String {
     file.display().to_string()
 }
 
-/// The operations `process type f value`, as a history of Jepsen.
+/// Converts lines of the form `process type f value` to a Jepsen history in EDN.
 fn edn(steps: &[&str]) -> String {
     let line = |step: &&str| {
         let parts: Vec<&str> = step.splitn(4, ' ').collect();
@@ -56,7 +56,7 @@ fn a_stale_read_is_told_with_its_lines_and_the_reason() {
 
 #[test]
 fn a_verdict_says_what_it_rests_on() {
-    // With --strict-cas a failed cas says that the key held something else.
+    // With --strict-cas, a failed CAS implies that the key held a different value.
     let refused = ["0 invoke write 1", "0 ok write 1", "1 invoke cas [1 2]", "1 fail cas [1 2]"];
     let answer = lightcone(&["check", &file("refused.edn", &edn(&refused)), "--strict-cas"]);
     assert!(answer.out.contains("compare-and-set of client 1 that failed"), "{}", answer.out);
@@ -65,7 +65,7 @@ fn a_verdict_says_what_it_rests_on() {
     let answer = lightcone(&["check", &file("unwritten.edn", &edn(&unwritten))]);
     assert!(answer.out.contains("4 was never written, and client 1 read it"), "{}", answer.out);
     assert!(answer.out.contains("for this can't be:"), "{}", answer.out);
-    // Without calls nobody knows what had ended before the read began.
+    // Without invocations, it is unknown which operations ended before the read began.
     let answers = ["1 ok write 1", "2 ok write 2", "3 ok read 1"];
     let answer = lightcone(&["check", &file("answers.edn", &edn(&answers))]);
     assert!(
@@ -79,7 +79,7 @@ fn a_verdict_says_what_it_rests_on() {
 
 #[test]
 fn runs_of_our_own_are_read_back() {
-    // No scene with a store is needed: what a log holds is written as a run, and read as one.
+    // No store scene is needed: import a history, export it as a run, and check that file.
     let history = file(
         "again.edn",
         &edn(&[
@@ -154,7 +154,7 @@ fn a_whole_log_of_jepsen_is_read_for_what_its_processes_did() {
 #[test]
 fn a_reason_names_all_that_it_rests_on() {
     let told = |name: &str, steps: &[&str]| lightcone(&["check", &file(name, &edn(steps))]).out;
-    // A transaction is seen as a whole or not at all, even where nobody asked it anything.
+    // A transaction's writes must be visible atomically, even if it has no reads.
     let half = [
         "0 invoke txn [[:append 3 1] [:append 3 2]]",
         "0 ok txn [[:append 3 1] [:append 3 2]]",
@@ -176,7 +176,7 @@ fn a_reason_names_all_that_it_rests_on() {
     ];
     let out = told("aborted.edn", &aborted);
     assert!(out.contains("client 1 read 1, and the append of 1 by client 0 failed (line 1 to 2)."), "{out}");
-    // The lines are not in the order of what happened.
+    // The lines are not in chronological order.
     let times = [
         "0 invoke write 1, :time 1",
         "1 invoke read nil, :time 3",
@@ -204,9 +204,9 @@ fn a_history_without_its_first_lines_is_judged_as_far_as_it_goes() {
         line.split_whitespace().nth(1).unwrap_or_default().to_owned()
     };
     assert_eq!(linearizable("1 ok read 2"), "kept");
-    // Whatever was there before, it was gone.
+    // The initial value is unknown, but it had been overwritten by then.
     assert_eq!([linearizable("1 ok read 7"), linearizable("1 ok read 1")], ["broken", "broken"]);
-    // Here it may have been there, unless somebody knows what was.
+    // Here 7 could be the initial value, so the result is undecided unless that value is given.
     let early = ["0 ok write 1", "1 ok read 7"];
     let early = file("early.edn", &edn(&[&early[..], &["0 invoke read nil", "0 ok read 1"]].concat()));
     let answer = lightcone(&["check", &early]);
@@ -232,11 +232,11 @@ fn a_value_may_have_a_version_that_only_the_answer_knows() {
     assert_eq!(with(&[], "[nil nil]"), 0);
     assert_eq!(with(&[write, swap].concat(), "[2 4]"), 0);
     assert_eq!(with(&[write, swap].concat(), "[1 3]"), 1, "it was swapped");
-    // The same value once more, whose version is another one.
+    // The same value is written again with a different version.
     let again = ["2 invoke write [7 [nil 3]]", "2 ok write [7 [2 3]]"];
     assert_eq!(with(&[write, again].concat(), "[1 3]"), 1);
     assert_eq!(with(&[write, again].concat(), "[2 3]"), 0);
-    // Nobody was told whether it was written, and somebody found it.
+    // The write's outcome is unknown, but a later read observes it.
     let silent = ["3 invoke write [7 [nil 5]]", "3 info write [7 [nil 5]]"];
     assert_eq!(with(&[write, silent].concat(), "[2 5]"), 0);
     assert_eq!(with(&[write, silent].concat(), "[2 6]"), 1);
@@ -280,7 +280,7 @@ fn what_registers_do_not_do_is_refused_by_its_name() {
 
 #[test]
 fn transactions_may_be_called_after_what_they_do() {
-    // As the test for long forks does: two readers see two writes in two orders.
+    // As in Jepsen's long-fork test, two readers see two writes in different orders.
     let fork = [
         "0 invoke write [[:w 0 1]]",
         "1 invoke write [[:w 1 1]]",

@@ -1,4 +1,5 @@
-//! The status of `claims`. Its counts are checked in `tests/sweeps/commands/claims.rs`.
+//! Tests the exit status of the `claims` command. Its counts are checked in
+//! `tests/sweeps/commands/claims.rs`.
 
 use super::lightcone;
 

@@ -1,4 +1,4 @@
-//! What a foreign file holds cannot steer a terminal, and no file is read without end.
+//! Checks that untrusted files cannot inject terminal control characters, and that file reads are bounded.
 
 use std::path::PathBuf;
 
@@ -6,7 +6,8 @@ use serde_json::{Value, json};
 
 use super::lightcone;
 
-/// ESC, BEL, NUL, CR, DEL, CSI, NEL, a line separator, and an override and an isolate of direction.
+/// Characters that must not appear in output: ESC, BEL, NUL, CR, DEL, CSI, NEL, the line separator, and a
+/// bidirectional override and isolate.
 const CONTROLS: &str = "\u{1b}\u{7}\0\r\u{7f}\u{9b}\u{85}\u{2028}\u{202e}\u{2066}";
 
 fn path(name: &str) -> String {
@@ -64,7 +65,7 @@ fn no_output_holds_a_control_character_of_the_log() {
         assert_harmless(&std::fs::read_to_string(path(option)).expect("it was written"));
     }
     assert!(!std::fs::read_to_string(path("--shiviz")).expect("it was written").contains('\u{feff}'));
-    // JSON loses nothing.
+    // JSON escapes these characters without losing them.
     let report: Value =
         serde_json::from_str(&lightcone(&["import", &path("--run"), "--json"]).out).expect("JSON");
     assert_eq!(report["name"], label);

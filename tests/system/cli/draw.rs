@@ -1,4 +1,4 @@
-//! Figures from a few lines of text, and from logs.
+//! Tests the `draw` command on figure notation and on logs.
 
 use std::path::PathBuf;
 
@@ -34,10 +34,10 @@ fn a_text_becomes_a_figure() {
     assert!(text.status == 0 && text.out.contains("alice · 1 sends “hello” to bob"), "{}", text.out);
 }
 
-/// The texts of a figure.
+/// Extracts the text labels and timestamps from an SVG figure.
 fn texts(svg: &str) -> Vec<String> {
     let texts = svg.split("<text").skip(1).filter_map(|rest| rest.split_once('>')?.1.split("</text>").next());
-    // A stamp is written cell by cell, and has its whole text as a title.
+    // A timestamp is drawn one cell at a time, and its `<title>` holds the full text.
     let stamps = svg
         .split("<g class=\"stamp")
         .skip(1)
@@ -62,11 +62,11 @@ fn every_event_has_its_stamp_and_no_time_is_invented() {
     }
     refused(&["draw", &from, "--svg", &to, "--clock", "sundial"], &["--clock", "\"sundial\"", "vector"]);
     refused(&["draw", &from, "--text", "--clock", "vector"], &["--svg"]);
-    // Nobody has said what the lanes' own clocks show.
+    // A figure has no physical clock readings.
     for clock in ["hybrid", "wall", "monotonic", "interval"] {
         refused(&["draw", &from, "--svg", &to, "--clock", clock], &[clock, "own clocks", "lamport, vector"]);
     }
-    // What a log lies in is taken off here as well.
+    // `draw` also strips the wrapper around each log record.
     let log = "Event { node: \"a\", clock: {\"a\": 1}, is: x }\nEvent { node: \"b\", clock: {\"a\": 1, \"b\": 1}, is: y }\n";
     assert_eq!(lightcone(&["draw", &file("records.log", log), "--svg", &to]).status, 0);
 }
@@ -76,7 +76,8 @@ fn a_log_becomes_a_figure() {
     let log = "a {\"a\":1}\nasks\nb {\"b\":1,\"a\":1}\nanswers\n";
     let text = lightcone(&["draw", &file("log", log), "--text"]);
     assert!(text.status == 0 && text.out.contains("b · 1 receives “answers” from a"), "{}", text.out);
-    // A colon behind a host or within a time makes no figure of a log; a time before a figure is left out.
+    // A colon after a host or within a time must not make a log parse as a figure. A timestamp before a
+    // figure line is ignored.
     for log in [
         "ann: sent job 7 to ben\nben: received job 7 from ann\n",
         "10:00:01 ann sent job 7 to ben\n10:00:02 ben received job 7 from ann\n",
@@ -116,7 +117,7 @@ fn mistakes_are_told_one_a_line() {
     assert_eq!(lines.len(), 2, "{}", answer.err);
     assert!(lines[0].contains("line 2, column 10: there is no lane \"carol\""), "{}", lines[0]);
     assert!(lines[1].contains("line 3, column 5: behind a lane comes"), "{}", lines[1]);
-    // Nothing but messages is a figure as well.
+    // Text that contains only messages is also parsed as a figure.
     for (text, place) in [
         ("a -> b as q: when\nb -> a: reply\n", "line 1, column 1: no line says when"),
         ("a -> b +1.5: hello\n", "line 1, column 10"),
@@ -153,7 +154,7 @@ fn messages_from_and_to_outside_can_be_seen() {
     }
 }
 
-/// How long the first line of a piece of SVG is.
+/// Returns the length of the first line segment in an SVG fragment.
 fn length(svg: &str) -> Option<f64> {
     let number = |name: &str| {
         let rest = svg.split(&format!("{name}=\"")).nth(1)?;

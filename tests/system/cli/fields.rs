@@ -1,4 +1,4 @@
-//! The fields of an exported run, whose names are a promise.
+//! Checks the JSON fields of an exported run, which are a stable interface.
 
 use std::collections::BTreeSet;
 
@@ -9,14 +9,14 @@ use super::{has_fields, ids, lightcone, number, rows, scenes, word};
 #[test]
 fn a_run_keeps_the_promises_of_its_fields() {
     for scene in scenes() {
-        // A scene with fewer turns says so on stderr.
+        // A scene that ends before turn 400 prints a notice on stderr.
         let answer = lightcone(&["run", &scene, "--turns", "400", "--json"]);
         assert_eq!(answer.status, 0, "{scene}: {}", answer.err);
         check_run(&serde_json::from_str(&answer.out).expect("it is JSON"), &scene);
     }
 }
 
-/// All that is promised about the object of a run.
+/// Asserts that a run's JSON has all guaranteed fields and satisfies their invariants.
 fn check_run(run: &Value, scene: &str) {
     has_fields(
         run,
@@ -82,7 +82,7 @@ fn check_events(run: &Value, names: &[&str]) {
         assert!(vector.iter().all(|(name, n)| names.contains(&name.as_str()) && n.as_u64() >= Some(1)));
         assert!(number(&event["hlc"], "wall") >= number(event, "wall_ns"));
         assert!(number(&event["hlc"], "logical") >= 0);
-        // What a node does may be about a message as well.
+        // Local and decide events may also refer to a message.
         let has_message = event["message"].is_i64();
         match word(event, "kind") {
             "send" | "receive" => assert!(has_message),

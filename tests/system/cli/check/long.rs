@@ -1,8 +1,9 @@
-//! `check` on long histories, and on those that were cut from longer ones.
+//! Tests the `check` command on long histories and on excerpts of longer ones.
 
 use super::*;
 
-/// Operations one after the other, each as `f value`, by the clients in turn.
+/// Builds a history of non-overlapping operations, each given as `f value`, assigned round-robin to five
+/// clients.
 fn serial(operations: impl IntoIterator<Item = String>) -> String {
     let both = |(nth, it): (usize, String)| {
         edn(&[&format!("{} invoke {it}", nth % 5), &format!("{} ok {it}", nth % 5)])
@@ -12,7 +13,7 @@ fn serial(operations: impl IntoIterator<Item = String>) -> String {
 
 #[test]
 fn a_read_skew_is_named_among_other_transactions() {
-    // Blind writes on six keys leave the search very many orders.
+    // Blind writes to six keys give the search very many orderings to consider.
     let others = |from: usize| {
         (from..from + 150).map(|nth| {
             format!(
@@ -66,7 +67,7 @@ fn a_history_cut_from_the_middle_gets_advice_that_mends_it() {
     assert_eq!(told(&cut, &["--initial", "4"]).status, 0);
     let two_keys = ["write [:a 1]", "write [:b 2]", "read [:a 4]", "read [:b 7]"];
     assert!(told(&two_keys[2..], &[]).out.contains("put a write of what each key held in front"));
-    // No first value explains a read behind a write, nor one that differs from the value stated.
+    // No initial value can explain a read that follows a write, or one that contradicts `--initial`.
     for answer in [told(&["write 5", "read 4"], &[]), told(&two_keys, &[]), told(&cut, &["--initial", "3"])] {
         assert!(answer.out.contains("never written") && !answer.out.contains("--initial"), "{}", answer.out);
     }

@@ -1,8 +1,9 @@
-//! `check` reads a history as Jepsen and EDN define it, and names what it does not use.
+//! Checks that `check` follows Jepsen and EDN semantics, and warns about input that it ignores.
 
 use super::*;
 
-/// Calls, each followed by its answer: `process fields`, or `process fields -> type fields` where the answer differs.
+/// Builds an EDN history of invocation and response pairs. Each operation is `process fields`, or
+/// `process fields -> type fields` if the response differs.
 fn calls(operations: &[&str]) -> String {
     let both = |operation: &&str| {
         let (process, rest) = operation.split_once(' ').expect("a process");
@@ -13,7 +14,7 @@ fn calls(operations: &[&str]) -> String {
     operations.iter().map(both).collect()
 }
 
-/// A write and then a read of a register.
+/// Builds a history in which one client writes `written` and another then reads `read`.
 fn write_and_read(written: &str, read: &str) -> String {
     let [write, answer] = [("write", written), ("read", read)].map(|(f, value)| format!("{f} {value}"));
     edn(&[
@@ -24,7 +25,7 @@ fn write_and_read(written: &str, read: &str) -> String {
     ])
 }
 
-/// The status of a history that is judged without a warning.
+/// Runs `check` on `history`, asserts that there are no warnings, and returns the exit status.
 fn status(name: &str, history: &str, flags: &[&str]) -> i32 {
     let answer = lightcone(&[&["check", &file(name, history)], flags].concat());
     assert_eq!(answer.err, "", "{history}");
@@ -350,9 +351,9 @@ fn a_read_that_is_called_with_nil_has_the_key_of_its_answer() {
     assert_eq!(judged(&names, "[:north nil]", &[]), (1, true, [true, false]));
     assert_eq!(judged(&numbers, "[0 1]", &[]), (0, true, [true, false]));
     assert_eq!(judged(&numbers, "[1 2]", &[]), (1, true, [true, false]));
-    // These may be a register's values with their versions, and then the read is stale.
+    // These pairs could be versioned values of a single register, in which case the read is stale.
     assert_eq!(judged(&numbers[..2], "[0 1]", &[]), (1, false, [false, true]));
-    // Another read settles it.
+    // A read with an explicit key resolves the ambiguity.
     let keyed = ["1 :f :read :value [1 nil] -> :ok :f :read :value [1 2]"];
     assert_eq!(judged(&numbers[..2], "[0 1]", &keyed), (0, true, [false, false]));
 }

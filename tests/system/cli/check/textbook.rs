@@ -1,8 +1,9 @@
-//! `check` on histories as textbooks write them.
+//! Tests the `check` command on histories in textbook notation, such as `P1: W(x)1 R(y)0`.
 
 use super::*;
 
-/// Whether a history is linearizable, sequential and causal.
+/// Returns whether a history is linearizable, sequentially consistent and causally consistent. `None` means
+/// undecided.
 fn verdicts(name: &str, text: &str) -> [Option<bool>; 3] {
     let answer = lightcone(&["check", &file(name, text), "--json"]);
     let report: Value =
@@ -19,7 +20,7 @@ fn the_classic_histories_get_their_verdicts_in_any_order_of_lines() {
         ("P1: W(x)a\nP2: R(x)a W(x)b\nP3: R(x)b R(x)a", false, false),
         ("A: W(x)1 R(y)0\nB: W(y)1 R(x)0", false, true),
         ("A: W(y)5 W(y)6\nB: R(y)6 R(y)5", false, false),
-        // The read stands left of its write.
+        // The read is written to the left of the write that it observes.
         ("A: W(x)1 W(x)2 W(x)3\nB: R(x)3", true, true),
     ];
     for (text, is_sequential, is_causal) in cases {
