@@ -194,13 +194,13 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 300, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn what_is_found_is_what_trying_all_finds(shape in lines(3, 2), run in lines(3, 4)) {
+    fn pattern_search_matches_brute_force(shape in lines(3, 2), run in lines(3, 4)) {
         let (shape, run) = (figure(&shape), figure(&run));
         prop_assert_eq!(firsts(&shape, &run), by_trying_all(&shape, &run));
     }
 
     #[test]
-    fn a_run_holds_its_own_shape(run in lines(3, 4)) {
+    fn every_run_matches_itself_as_a_pattern(run in lines(3, 4)) {
         let run = figure(&run);
         prop_assume!(run.len() <= 12);
         prop_assert!(firsts(&run, &run).contains(&EventId(0)));
@@ -208,7 +208,7 @@ proptest! {
 }
 
 #[test]
-fn what_is_concurrent_in_a_shape_is_concurrent_in_a_match() {
+fn concurrent_pattern_events_match_only_concurrent_events() {
     let crossing = figure("x -> y & y -> x");
     assert_eq!(firsts(&crossing, &figure("a -> b & b -> a")).len(), 2, "either may be the first");
     assert!(firsts(&crossing, &figure("a -> b\nb -> a")).is_empty());
@@ -218,7 +218,7 @@ fn what_is_concurrent_in_a_shape_is_concurrent_in_a_match() {
 }
 
 #[test]
-fn texts_lost_messages_and_kinds_are_looked_at() {
+fn patterns_match_on_labels_losses_and_event_kinds() {
     let run = figure("a -> b: ASK one\nb -> a: reply\na -x b by storm: ask two\nb decides: enough\nb: rests");
     let label = |first: &EventId| run.label(*first);
     let found = |shape: &str| firsts(&figure(shape), &run).iter().map(label).collect::<Vec<_>>();
@@ -231,7 +231,7 @@ fn texts_lost_messages_and_kinds_are_looked_at() {
 }
 
 #[test]
-fn a_line_of_a_log_may_play_a_receive_and_the_send_behind_it() {
+fn one_log_event_can_match_a_receive_and_the_following_send() {
     let log = "a {\"a\":1}\nasks\nb {\"b\":1, \"a\":1}\nanswers\na {\"a\":2, \"b\":1}\nhears\n";
     let log = import(log.as_bytes(), &Options::default()).expect("a log").executions.remove(0).trace;
     let shape = figure("x -> y\ny -> x");
@@ -244,7 +244,7 @@ fn a_line_of_a_log_may_play_a_receive_and_the_send_behind_it() {
 }
 
 #[test]
-fn a_shape_that_is_too_large_is_refused_with_the_bound() {
+fn oversized_pattern_error_names_the_limit() {
     let large = figure(&"a -> b\n".repeat(9));
     let why = Pattern::of(&large).expect_err("eighteen events").to_string();
     assert!(why.contains("16") && why.contains("18"), "{why}");

@@ -57,7 +57,7 @@ fn counted(output: &Output, report: &Value, asked: i64) -> i64 {
 }
 
 #[test]
-fn a_sweep_tells_the_first_seeds_that_it_counted() {
+fn interrupted_sweep_reports_the_completed_seeds() {
     let output = cancelled(&["sweep", SCENE, "--seeds", ENDLESS, "--json"]);
     let report: Value = serde_json::from_slice(&output.stdout).expect("it is JSON");
     let counted = counted(&output, &report, RUNS);
@@ -71,7 +71,7 @@ fn a_sweep_tells_the_first_seeds_that_it_counted() {
 }
 
 #[test]
-fn a_person_and_whoever_checks_claims_are_told_as_well() {
+fn text_output_and_claims_command_report_interruption() {
     let output = cancelled(&["sweep", SCENE, "--seeds", ENDLESS]);
     assert_eq!(output.status.code(), Some(130));
     let text = String::from_utf8(output.stdout).expect("it is text");
@@ -84,7 +84,7 @@ fn a_person_and_whoever_checks_claims_are_told_as_well() {
 }
 
 #[test]
-fn a_search_says_how_far_it_came() {
+fn interrupted_search_reports_its_state_count() {
     let output = cancelled(&["search", "raft", "--json"]);
     let report: Value = serde_json::from_slice(&output.stdout).expect("it is JSON");
     assert_eq!((output.status.code(), report["result"].as_str()), (Some(130), Some("cancelled")));
@@ -93,7 +93,7 @@ fn a_search_says_how_far_it_came() {
 }
 
 #[test]
-fn a_matrix_keeps_what_its_cells_have() {
+fn interrupted_matrix_reports_partial_cells() {
     let args = ["matrix", "--row", "generals", "--row", "lww", "--column", "reliable", "--seeds", ENDLESS];
     let output = cancelled(&[&args[..], &["--json"]].concat());
     let report: Value = serde_json::from_slice(&output.stdout).expect("it is JSON");

@@ -6,7 +6,7 @@ const RIGHT: &str = "tests/challenges/ids/right.txt";
 const WRONG: &str = "tests/challenges/register/wrong-local-read.txt";
 
 #[test]
-fn a_pass_has_a_score_and_the_fields_of_an_exercise() {
+fn passing_submission_reports_a_score_and_the_exercise_fields() {
     let row = json(&["judge", RIGHT, "--json"]);
     let exercise = lightcone(&["judge", "examples/lamport-wrong.txt", "--json"]).out;
     assert!(keys(&serde_json::from_str(&exercise).expect("JSON")).is_subset(&keys(&row)));
@@ -36,7 +36,7 @@ fn a_failure_has_a_story_a_picture_and_a_link_that_replays_it() {
 }
 
 #[test]
-fn all_steps_tell_the_whole_story_with_the_lines_that_ran() {
+fn all_steps_flag_prints_every_step_and_its_executed_lines() {
     let row: serde_json::Value =
         serde_json::from_str(&lightcone(&["judge", WRONG, "--json"]).out).expect("JSON");
     let (steps, short, all) = (
@@ -57,13 +57,13 @@ fn all_steps_tell_the_whole_story_with_the_lines_that_ran() {
 }
 
 #[test]
-fn the_runs_of_a_released_submission_give_a_whole_one() {
+fn previously_released_run_count_gives_a_full_submission() {
     let told = lightcone(&["judge", "tests/challenges/cas/wrong-register-only.txt", "--runs", "750"]).out;
     assert!(told.starts_with("Failed in run 1 of 850."), "{told}");
 }
 
 #[test]
-fn run_plays_the_first_run() {
+fn run_command_executes_the_first_run_of_the_workload() {
     let answer = lightcone(&["run", "--program", RIGHT]);
     assert_eq!((answer.status, answer.err.as_str()), (0, ""));
     assert!(answer.out.contains("holds: The clients get every answer"), "{}", answer.out);
@@ -72,7 +72,7 @@ fn run_plays_the_first_run() {
 }
 
 #[test]
-fn the_seed_options_of_exercises_and_workloads_are_not_mixed_up() {
+fn seed_and_run_options_are_validated_per_program_kind() {
     refused(&["judge", RIGHT, "--seeds", "0..5"], &["--seed N"]);
     for runs in ["119", "-1", "many", "99999999999999"] {
         refused(&["judge", RIGHT, "--runs", runs], &["--runs", "from 120"]);

@@ -26,7 +26,7 @@ fn edn(steps: &[&str]) -> String {
 }
 
 #[test]
-fn a_stale_read_is_told_with_its_lines_and_the_reason() {
+fn stale_read_is_reported_with_line_numbers_and_a_reason() {
     let history = file(
         "stale.edn",
         &edn(&[
@@ -55,7 +55,7 @@ fn a_stale_read_is_told_with_its_lines_and_the_reason() {
 }
 
 #[test]
-fn a_verdict_says_what_it_rests_on() {
+fn verdict_explains_its_evidence() {
     // With --strict-cas, a failed CAS implies that the key held a different value.
     let refused = ["0 invoke write 1", "0 ok write 1", "1 invoke cas [1 2]", "1 fail cas [1 2]"];
     let answer = lightcone(&["check", &file("refused.edn", &edn(&refused)), "--strict-cas"]);
@@ -78,7 +78,7 @@ fn a_verdict_says_what_it_rests_on() {
 }
 
 #[test]
-fn runs_of_our_own_are_read_back() {
+fn history_exported_as_a_run_gets_the_same_verdicts() {
     // No store scene is needed: import a history, export it as a run, and check that file.
     let history = file(
         "again.edn",
@@ -99,7 +99,7 @@ fn runs_of_our_own_are_read_back() {
 }
 
 #[test]
-fn what_cannot_be_judged_is_refused_with_its_line() {
+fn invalid_history_is_rejected_with_a_line_number() {
     let no_type =
         file("no-type.edn", &(edn(&["0 invoke read nil", "0 ok read 1"]) + "{:process 0, :f :read}\n"));
     refused(&["check", &no_type], &["no-type.edn, line 3", ":type"]);
@@ -114,7 +114,7 @@ fn what_cannot_be_judged_is_refused_with_its_line() {
 }
 
 #[test]
-fn transactions_over_lists_are_judged_as_a_whole() {
+fn list_append_transactions_are_checked_atomically() {
     let steps = |last: &str| {
         edn(&[
             "0 invoke txn [[:append 3 1] [:r 3 nil]]",
@@ -136,7 +136,7 @@ fn transactions_over_lists_are_judged_as_a_whole() {
 }
 
 #[test]
-fn a_whole_log_of_jepsen_is_read_for_what_its_processes_did() {
+fn operations_are_extracted_from_a_full_jepsen_log() {
     let log = "2021-02-26 23:39:01,000{GMT}\tINFO\t[jepsen test runner] jepsen.core: Running test:\n{:concurrency 10,\n :name \"etcd\"}\n\
                2021-02-26 23:39:01,300{GMT}\tINFO\t[jepsen worker 1] jepsen.util: 1\t:invoke\t:write\t[0 2]\n\
                2021-02-26 23:39:01,303{GMT}\tINFO\t[jepsen worker 1] jepsen.util: 1\t:ok\t:write\t[0 2]\n\
@@ -152,7 +152,7 @@ fn a_whole_log_of_jepsen_is_read_for_what_its_processes_did() {
 }
 
 #[test]
-fn a_reason_names_all_that_it_rests_on() {
+fn explanation_lists_all_relevant_operations() {
     let told = |name: &str, steps: &[&str]| lightcone(&["check", &file(name, &edn(steps))]).out;
     // A transaction's writes must be visible atomically, even if it has no reads.
     let half = [
@@ -195,7 +195,7 @@ fn a_reason_names_all_that_it_rests_on() {
 }
 
 #[test]
-fn a_history_without_its_first_lines_is_judged_as_far_as_it_goes() {
+fn history_missing_its_start_is_decided_where_possible() {
     let linearizable = |last: &str| {
         let steps = ["0 ok write 1", "1 invoke write 2", "1 ok write 2", "1 invoke read nil", last];
         let answer = lightcone(&["check", &file("tail.edn", &edn(&steps))]);
@@ -215,7 +215,7 @@ fn a_history_without_its_first_lines_is_judged_as_far_as_it_goes() {
 }
 
 #[test]
-fn a_value_may_have_a_version_that_only_the_answer_knows() {
+fn versions_that_appear_only_in_responses_are_checked() {
     let judged = |steps: &[&str]| {
         let answer = lightcone(&["check", &file("versions.edn", &edn(steps))]);
         assert_eq!(answer.err, "");
@@ -245,7 +245,7 @@ fn a_value_may_have_a_version_that_only_the_answer_knows() {
 }
 
 #[test]
-fn what_registers_do_not_do_is_refused_by_its_name() {
+fn non_register_operations_are_rejected_by_name() {
     for (steps, why) in [
         (&["0 invoke add 1", "0 ok add 1", "1 invoke read nil", "1 ok read #{1}"][..], "line 1: \"add 1\""),
         (
@@ -279,7 +279,7 @@ fn what_registers_do_not_do_is_refused_by_its_name() {
 }
 
 #[test]
-fn transactions_may_be_called_after_what_they_do() {
+fn transactions_labelled_read_or_write_are_recognised() {
     // As in Jepsen's long-fork test, two readers see two writes in different orders.
     let fork = [
         "0 invoke write [[:w 0 1]]",

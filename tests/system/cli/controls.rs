@@ -26,7 +26,7 @@ fn assert_harmless(text: &str) {
 }
 
 #[test]
-fn no_output_holds_a_control_character_of_the_log() {
+fn control_characters_in_logs_never_reach_the_output() {
     let (host, label) = (format!("a{CONTROLS}\u{feff}z"), format!("x{CONTROLS}\nforged"));
     let log = file(
         "log",

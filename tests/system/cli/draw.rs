@@ -14,7 +14,7 @@ const LETTERS: &str =
     "title Two letters\nalice -> bob: hello & bob -> alice: hi\nalice -x bob by storm: bye\n";
 
 #[test]
-fn a_text_becomes_a_figure() {
+fn figure_notation_renders_as_svg_and_text() {
     let (from, to) = (file("letters.txt", LETTERS), file("letters.svg", ""));
     let draw = |more: &[&str]| {
         let answer = lightcone(&[&["draw", &from, "--svg", &to], more].concat());
@@ -46,7 +46,7 @@ fn texts(svg: &str) -> Vec<String> {
 }
 
 #[test]
-fn every_event_has_its_stamp_and_no_time_is_invented() {
+fn figure_shows_all_logical_timestamps_but_no_physical_times() {
     let exam = "lanes ann, ben, cleo\ncleo -> ben: m1\nben -> ann: m2\nben -> cleo: m3\nann -> ben: m4\n\
                 ben -> cleo +2: m5 & cleo -> ann +2: m6\nwait 2\ncleo -> ann: m7\n";
     let (from, to) = (file("exam.txt", exam), file("exam.svg", ""));
@@ -72,7 +72,7 @@ fn every_event_has_its_stamp_and_no_time_is_invented() {
 }
 
 #[test]
-fn a_log_becomes_a_figure() {
+fn logs_render_as_figures() {
     let log = "a {\"a\":1}\nasks\nb {\"b\":1,\"a\":1}\nanswers\n";
     let text = lightcone(&["draw", &file("log", log), "--text"]);
     assert!(text.status == 0 && text.out.contains("b · 1 receives “answers” from a"), "{}", text.out);
@@ -95,7 +95,7 @@ fn a_log_becomes_a_figure() {
 }
 
 #[test]
-fn a_figure_is_written_as_a_run_and_drawn_again() {
+fn figure_exported_as_a_run_renders_identically() {
     let (from, run) = (file("again.txt", LETTERS), file("again.json", ""));
     let answer = lightcone(&["draw", &from, "--run", &run]);
     assert_eq!((answer.status, answer.out.as_str(), answer.err.as_str()), (0, "", ""));
@@ -109,7 +109,7 @@ fn a_figure_is_written_as_a_run_and_drawn_again() {
 }
 
 #[test]
-fn mistakes_are_told_one_a_line() {
+fn syntax_errors_are_reported_one_per_line() {
     let from = file("mistakes.txt", "lanes alice, bob\nalice -> carol: hello\nbob sings\n");
     let answer = lightcone(&["draw", &from, "--text"]);
     assert_eq!((answer.status, answer.out.as_str()), (2, ""));
@@ -136,7 +136,7 @@ fn mistakes_are_told_one_a_line() {
 }
 
 #[test]
-fn messages_from_and_to_outside_can_be_seen() {
+fn external_messages_have_visible_arrows_and_labels() {
     let (from, to) = (
         file("outside.txt", "lanes a, b, c\n-> a: in\n-> c: down\na -> b: x\nb ->: out\na ->: up\n"),
         file("outside.svg", ""),
@@ -165,7 +165,7 @@ fn length(svg: &str) -> Option<f64> {
 }
 
 #[test]
-fn a_figure_with_a_mistake_is_not_taken_for_a_log() {
+fn invalid_figure_is_not_parsed_as_a_log() {
     for (name, text, says) in [
         (
             "forgotten",
@@ -181,7 +181,7 @@ fn a_figure_with_a_mistake_is_not_taken_for_a_log() {
 }
 
 #[test]
-fn skew_and_gaps_are_told_and_skew_is_drawn() {
+fn clock_skew_and_missing_events_are_reported() {
     let log = "10:00:05 a {\"a\":2} asks\n10:00:03 b {\"a\":2,\"b\":1} hears\n";
     let (from, to) = (file("skew.log", log), file("skew.svg", ""));
     for answer in [lightcone(&["import", &from]), lightcone(&["draw", &from, "--svg", &to])] {
@@ -196,7 +196,7 @@ fn skew_and_gaps_are_told_and_skew_is_drawn() {
 }
 
 #[test]
-fn a_long_figure_grows_until_every_event_has_its_stamp() {
+fn long_figure_grows_to_fit_every_timestamp() {
     let exam = "a -> b +2: x\nc -> b: y\nb: z\nb -> d: w\n".repeat(16);
     let (from, to) = (file("long.txt", &exam), file("long.svg", ""));
     for more in [&["--clock", "vector"][..], &["--clock", "vector", "--down"]] {
@@ -220,7 +220,7 @@ fn a_card_with_a_long_name_has_no_stray_ellipsis() {
 }
 
 #[test]
-fn a_diagram_of_a_markdown_file_is_drawn_with_its_remarks() {
+fn sequence_diagrams_in_markdown_are_drawn_with_warnings() {
     let notes = "```mermaid\nsequenceDiagram\nloop daily\nShop->>Depot: Send parcel\nend\n```\nProse.\n## Return\n\
                  ```plantuml\nDepot <- Van ++: Deliver parcel\n```\n";
     let from = file("notes.md", notes);

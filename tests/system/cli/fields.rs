@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::{has_fields, ids, lightcone, number, rows, scenes, word};
 
 #[test]
-fn a_run_keeps_the_promises_of_its_fields() {
+fn exported_run_has_all_guaranteed_fields() {
     for scene in scenes() {
         // A scene that ends before turn 400 prints a notice on stderr.
         let answer = lightcone(&["run", &scene, "--turns", "400", "--json"]);

@@ -12,7 +12,7 @@ fn serial(operations: impl IntoIterator<Item = String>) -> String {
 }
 
 #[test]
-fn a_read_skew_is_named_among_other_transactions() {
+fn read_skew_is_identified_in_a_long_history() {
     // Blind writes to six keys give the search very many orderings to consider.
     let others = |from: usize| {
         (from..from + 150).map(|nth| {
@@ -40,7 +40,7 @@ fn a_read_skew_is_named_among_other_transactions() {
 }
 
 #[test]
-fn the_text_abridges_long_orders_and_values_and_json_has_them_whole() {
+fn long_output_is_truncated_in_text_but_complete_in_json() {
     let list = (1..=500).map(|it| it.to_string()).collect::<Vec<_>>().join(" ");
     let appends = || (1..=500).map(|it| format!("txn [[:append :x {it}]]"));
     let sentence = "a long value ".repeat(500);
@@ -57,7 +57,7 @@ fn the_text_abridges_long_orders_and_values_and_json_has_them_whole() {
 }
 
 #[test]
-fn a_history_cut_from_the_middle_gets_advice_that_mends_it() {
+fn history_excerpt_gets_a_working_hint_about_initial_values() {
     let told = |operations: &[&str], flags: &[&str]| {
         let path = file("middle.edn", &serial(operations.iter().map(|&it| it.to_owned())));
         lightcone(&[&["check", &path], flags].concat())

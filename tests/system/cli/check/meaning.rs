@@ -33,7 +33,7 @@ fn status(name: &str, history: &str, flags: &[&str]) -> i32 {
 }
 
 #[test]
-fn a_failed_cas_did_not_happen_unless_the_stricter_reading_is_asked_for() {
+fn failed_cas_is_ignored_without_strict_cas() {
     let history = |error| {
         edn(&["0 invoke write 1", "0 ok write 1", "1 invoke cas [1 2]", &format!("1 fail cas [1 2]{error}")])
     };
@@ -43,7 +43,7 @@ fn a_failed_cas_did_not_happen_unless_the_stricter_reading_is_asked_for() {
 }
 
 #[test]
-fn a_read_finds_a_write_exactly_if_their_values_are_equal() {
+fn reads_match_writes_by_edn_value_equality() {
     let values = [
         &["nil"][..],
         &["1", "1N"],
@@ -86,13 +86,13 @@ fn a_read_finds_a_write_exactly_if_their_values_are_equal() {
 }
 
 #[test]
-fn keys_that_are_spelt_alike_are_different_keys() {
+fn numeric_and_string_keys_are_distinct() {
     let history = calls(&["0 :f :write :key 1 :value 5", "1 :f :read :key \"1\" :value nil"]);
     assert_eq!(status("keys.edn", &history, &[]), 0);
 }
 
 #[test]
-fn comments_and_discarded_entries_are_not_judged() {
+fn edn_comments_and_discarded_forms_are_ignored() {
     let (first, last) = (calls(&["0 :f :write :value 1"]), calls(&["0 :f :read :value 1"]));
     let second = calls(&["1 :f :write :value 2"]);
     let marked = |mark: &str| second.lines().map(|line| format!("{mark}{line}\n")).collect::<String>();
@@ -119,7 +119,7 @@ fn comments_and_discarded_entries_are_not_judged() {
 }
 
 #[test]
-fn a_field_that_may_be_the_key_or_the_value_forbids_a_verdict() {
+fn ambiguous_key_or_value_fields_are_rejected() {
     let with_key = |name: &str| {
         calls(&["0 :f :write :K :a :value 1", "0 :f :write :K :b :value 2", "1 :f :read :K :a :value 2"])
             .replace(":K", name)
@@ -163,7 +163,7 @@ fn a_field_that_may_be_the_key_or_the_value_forbids_a_verdict() {
 }
 
 #[test]
-fn other_fields_and_text_are_named_beside_the_verdict() {
+fn unused_fields_and_text_produce_warnings() {
     let history =
         "Run 7\n".to_owned() + &calls(&["0 :f :write :value 1 :node \"n1\"", "0 :f :read :value 1 :took 3"]);
     let answer = lightcone(&["check", &file("unused.edn", &history), "--json"]);
@@ -178,13 +178,13 @@ fn other_fields_and_text_are_named_beside_the_verdict() {
 }
 
 #[test]
-fn a_broken_entry_is_found_behind_any_amount_of_other_text() {
+fn malformed_entry_is_detected_after_long_unrelated_text() {
     let history = write_and_read("1", "1").repeat(20) + &"text\n".repeat(2_000) + "{:process 0 :type :ok";
     refused(&["check", &file("late.edn", &history)], &["line 2081", "where `}` should stand"]);
 }
 
 #[test]
-fn a_cas_may_be_key_old_and_new() {
+fn cas_accepts_a_key_old_new_triple() {
     let history = |kind: &str, found: u32| {
         let cas = format!("1 :f :cas :value [:b 2 3] -> :{kind} :f :cas :value [:b 2 3]");
         let read = format!("1 :f :read :value [:b nil] -> :ok :f :read :value [:b {found}]");
@@ -196,7 +196,7 @@ fn a_cas_may_be_key_old_and_new() {
 }
 
 #[test]
-fn a_delete_writes_nothing() {
+fn delete_is_treated_as_writing_nil() {
     for (found, expected) in [("nil", 0), ("3", 1)] {
         let read = format!("1 :f :get :key :a :value {found}");
         let history = calls(&["0 :f :put :key :a :value 3", "0 :f :delete :key :a", &read]);
@@ -205,7 +205,7 @@ fn a_delete_writes_nothing() {
 }
 
 #[test]
-fn the_nemesis_is_no_client() {
+fn nemesis_operations_are_ignored() {
     let nemesis = edn(&[":nemesis invoke start nil", ":nemesis ok start \"cut\"", ":nemesis info stop nil"]);
     assert_eq!(status("nemesis.edn", &(nemesis.clone() + &write_and_read("1", "1")), &[]), 0);
     let answers = nemesis + &edn(&["0 ok txn [[:w :p 4]]", "1 ok txn [[:r :p 4]]"]);
@@ -213,7 +213,7 @@ fn the_nemesis_is_no_client() {
 }
 
 #[test]
-fn an_answer_without_a_process_belongs_to_the_call_that_it_fits() {
+fn response_without_a_process_is_paired_with_the_matching_invocation() {
     let entry = |kind: &str, value: &str| format!("{{:type :{kind} :value [{value}]}}\n");
     let (write, read) = (|kind| entry(kind, "[:w :x 1]"), |kind| entry(kind, "[:r :x nil]"));
     assert_eq!(status("bare.edn", &(write("invoke") + &read("invoke") + &write("ok") + &read("ok")), &[]), 0);
@@ -223,7 +223,7 @@ fn an_answer_without_a_process_belongs_to_the_call_that_it_fits() {
 }
 
 #[test]
-fn the_level_asked_for_comes_first_and_its_anomaly_is_named() {
+fn requested_level_is_printed_first_with_its_anomaly() {
     let overlapping = |one: &str, kind: &str, other: &str| {
         let steps = [("0 invoke", one), ("1 invoke", other), (&format!("0 {kind}"), one), ("1 ok", other)];
         steps.map(|(who, value)| edn(&[&format!("{who} txn [{value}]")])).concat()
@@ -285,7 +285,7 @@ fn the_verdict_is_flushed_before_the_other_levels_are_printed() {
 }
 
 #[test]
-fn a_serial_order_that_turns_a_client_round_is_pointed_out() {
+fn serial_order_that_violates_session_order_is_noted() {
     let told = |reader: u32| {
         let history =
             calls(&["0 :f :txn :value [[:w :x 1]]", &format!("{reader} :f :txn :value [[:r :x nil]]")]);
@@ -302,7 +302,7 @@ fn a_serial_order_that_turns_a_client_round_is_pointed_out() {
 }
 
 #[test]
-fn a_history_on_one_line_is_the_same_history() {
+fn single_line_history_gets_the_same_verdict() {
     let lines = write_and_read("1", "1").repeat(10_000) + &write_and_read("2", "1");
     let report = |text: &str| lightcone(&["check", &file("layout.edn", text), "--only"]).out;
     assert!(
@@ -312,7 +312,7 @@ fn a_history_on_one_line_is_the_same_history() {
 }
 
 #[test]
-fn a_read_of_a_failed_write_of_zero_is_not_taken_for_the_first_value() {
+fn read_of_zero_after_a_failed_write_of_zero_requires_an_initial_value() {
     let [write, read] = [
         "0 :f :write :value 0 -> :fail :f :write :value 0",
         "1 :f :read :value nil -> :ok :f :read :value 0",
@@ -325,7 +325,7 @@ fn a_read_of_a_failed_write_of_zero_is_not_taken_for_the_first_value() {
 }
 
 #[test]
-fn a_read_of_a_key_may_be_answered_with_a_bare_nil() {
+fn keyed_read_may_return_plain_nil() {
     let history = |key| {
         calls(&[
             "0 :f :write :value [1 2]",
@@ -336,7 +336,7 @@ fn a_read_of_a_key_may_be_answered_with_a_bare_nil() {
 }
 
 #[test]
-fn a_read_that_is_called_with_nil_has_the_key_of_its_answer() {
+fn read_invoked_with_nil_takes_its_key_from_the_response() {
     let judged = |written: &[&str], found: &str, more: &[&str]| {
         let mut all: Vec<String> = written.iter().map(|it| format!("0 :f :write :value {it}")).collect();
         all.push(format!("1 :f :read :value nil -> :ok :f :read :value {found}"));
@@ -359,13 +359,13 @@ fn a_read_that_is_called_with_nil_has_the_key_of_its_answer() {
 }
 
 #[test]
-fn a_value_that_is_too_deep_is_refused_with_the_limit() {
+fn deeply_nested_value_error_names_the_limit() {
     let deep = write_and_read("1", "1").repeat(2) + &edn(&[&format!("0 invoke write {}", "[".repeat(70))]);
     refused(&["check", &file("deep.edn", &deep)], &["more than 64 deep"]);
 }
 
 #[test]
-fn a_causal_order_has_no_read_of_another_process() {
+fn per_process_causal_order_excludes_reads_of_other_processes() {
     let history = file("causal-order.txt", "A: W(x)5 R(y)0\nB: W(y)6 R(x)0\n");
     let out = lightcone(&["check", &history, "--level", "causal"]).out;
     for (own, other) in [("A", "B"), ("B", "A")] {

@@ -34,7 +34,7 @@ fn the_classic_histories_get_their_verdicts_in_any_order_of_lines() {
 }
 
 #[test]
-fn other_spellings_mean_the_same() {
+fn alternative_notations_get_the_same_verdicts() {
     for text in [
         "# Exam\nA: w(x,1); r(y,0)\n-----\nB: w(y, 1); r(x, 0)\nC:",
         "Client 1: write(x=1), read(y) -> 0.\r\nClient 2: write(y=1), read(x) → 0.",
@@ -45,7 +45,7 @@ fn other_spellings_mean_the_same() {
 }
 
 #[test]
-fn times_decide_linearizability() {
+fn operation_times_determine_linearizability() {
     for (read, is_linearizable) in [("from 4 to 5", false), ("from 2 to 5", true)] {
         let text = format!("A: W(x)1 from 0 to 3\nB: R(x)0 {read}, R(x)1 from 6 to 7");
         assert_eq!(verdicts("timed.txt", &text), [Some(is_linearizable), Some(true), Some(true)], "{text}");
@@ -66,7 +66,7 @@ fn an_operation_without_its_value_is_refused() {
 }
 
 #[test]
-fn draw_takes_the_same_text_as_a_figure() {
+fn draw_accepts_textbook_histories() {
     let (source, svg) = (file("figure.txt", "A: W(x)1\nB: R(x)1"), file("figure.svg", ""));
     let answer = lightcone(&["draw", &source, "--svg", &svg]);
     assert!(answer.status == 0 && answer.err.contains("`lightcone check`"), "{}", answer.err);
@@ -74,7 +74,7 @@ fn draw_takes_the_same_text_as_a_figure() {
 }
 
 #[test]
-fn time_lines_titles_and_tables_change_no_verdict() {
+fn timelines_titles_and_tables_do_not_affect_the_verdict() {
     for form in [
         "P1: W(x)1 W(x)2----\nP2: R(x)A R(x)B",
         "P1: --W(x)1----W(x)2--->\nP2: ____R(x)A__R(x)B__",
@@ -99,7 +99,7 @@ fn time_lines_titles_and_tables_change_no_verdict() {
 }
 
 #[test]
-fn a_line_that_could_change_the_verdict_is_refused() {
+fn ambiguous_lines_are_rejected() {
     for (text, line) in [
         ("P1: Wx1\nP2: Rx1", "line 1"),
         ("P1: W(x)1\nP2: Rx1", "line 2"),
