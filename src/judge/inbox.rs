@@ -1,8 +1,9 @@
-//! Causal delivery: the learner's rule says what becomes of a note that has arrived.
+//! The causal delivery exercise. The learner's rule decides whether an arriving broadcast message (a *note*)
+//! is delivered, buffered or discarded.
 //!
-//! Here is one run, and what is wrong in it; which runs are tried is in `runs`. What an author had read is known from the run.
-//! The rule that is promised here is the one of Birman, Schiper and Stephenson (1991), "Lightweight causal and atomic group
-//! multicast".
+//! This module executes and checks one run; `runs` chooses which runs to test. A message's causal
+//! dependencies are taken from the run itself. The required behaviour is that of Birman, Schiper and
+//! Stephenson (1991), "Lightweight causal and atomic group multicast".
 
 mod example;
 mod runs;
@@ -36,14 +37,14 @@ const ORDER: &str = say!("judge.causal.order");
 const ONCE: &str = say!("judge.causal.once");
 const ALL: &str = say!("judge.causal.all");
 
-/// From how many notes on a right rule may reach the limits of the interpreter.
+/// Number of messages beyond which even a correct delivery rule may hit the interpreter's limits.
 const LONG: u64 = 1_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Act {
-    /// Number of the note, and who writes it.
+    /// A node broadcasts a message, as (message ID, sender).
     Writes(usize, usize),
-    /// The note arrives at a node.
+    /// A message arrives at a node, as (message ID, receiver).
     Arrives(usize, usize),
 }
 
@@ -52,19 +53,19 @@ struct Note {
     id: usize,
     author: usize,
     seen: Value,
-    /// One bit for each note that the author had read, by its place.
+    /// The messages that the sender had delivered before sending this one, as a bitmask of indices.
     past: u64,
     step: usize,
-    /// The how manieth of its author.
+    /// The message's sequence number at its sender, starting at 1.
     nth: u64,
 }
 
 #[derive(Clone)]
 struct Node {
     inbox: Value,
-    /// One bit for each note that was delivered here.
+    /// The messages that this node has delivered, as a bitmask of indices.
     delivered: u64,
-    /// One bit for each note that has arrived here.
+    /// The messages that have arrived at this node, as a bitmask of indices.
     arrived: u64,
     held: Vec<usize>,
 }
@@ -72,20 +73,21 @@ struct Node {
 #[derive(Clone)]
 struct World<'p> {
     program: &'p Program,
-    /// Where `delivered` stands among the fields, and the tags of the three rules.
+    /// Index of the `delivered` field in the program's `Inbox`. `rules` holds the variant indices of
+    /// `Deliver`, `Wait` and `Discard`.
     field: usize,
     rules: [u16; 3],
     nodes: Vec<Node>,
     notes: Vec<Note>,
     steps: Vec<Step>,
     acts: Vec<Act>,
-    /// Whether a note has arrived for the second time.
+    /// Whether any message has arrived twice at the same node.
     has_twice: bool,
-    /// How many notes the first node wrote before, which all have shown.
+    /// Number of earlier messages from the first node, which every node has already delivered.
     before: u64,
-    /// What the nodes are called, if not S1, S2 and so on.
+    /// Custom node names. Nodes without one are called S1, S2 and so on.
     names: &'static [&'static str],
-    /// What was printed when the inboxes were made.
+    /// The lines printed while the inboxes were being created.
     printed: Vec<String>,
 }
 
@@ -125,7 +127,7 @@ impl<'p> World<'p> {
         self.names.get(node).map_or_else(|| format!("S{}", node + 1), ToString::to_string)
     }
 
-    /// What the bus counts at a node: so many more notes of this author.
+    /// Adds `notes` to the entry for `author` in the `delivered` vector of `node`.
     fn count(&mut self, node: usize, author: usize, notes: u64) {
         if let Value::List(fields) = &mut self.nodes[node].inbox
             && let Some(Value::List(counts)) = fields.get_mut(self.field)
@@ -187,7 +189,8 @@ impl<'p> World<'p> {
         }
     }
 
-    /// After a delivery what was held back is looked at again, until nothing changes.
+    /// After a delivery, applies the learner's rule to the node's buffered messages until no more can be
+    /// delivered.
     fn ask_again(&mut self, node: usize) -> Result<Option<Wrong>, Diagnostic> {
         let mut place = 0;
         while place < self.nodes[node].held.len() {
@@ -200,7 +203,8 @@ impl<'p> World<'p> {
                 return Ok(wrong);
             }
             if self.nodes[node].held.len() > before {
-                // It still waits, in its old place; that is no event. Its output goes to the event before.
+                // The message stays buffered at its old position. Record no event, and attach its printed
+                // output to the previous one.
                 self.nodes[node].held.pop();
                 self.nodes[node].held.insert(place, note);
                 let printed = self.steps.remove(step).printed;
@@ -213,7 +217,8 @@ impl<'p> World<'p> {
         Ok(None)
     }
 
-    /// Asks the learner's rule, and does what it says. Also says whether a note was delivered.
+    /// Calls the learner's rule for a message and applies its decision. Returns whether the message was
+    /// delivered, and any violation.
     fn ask(&mut self, node: usize, note: usize, step: usize) -> Result<(bool, Option<Wrong>), Diagnostic> {
         let Note { author, seen, past, .. } = self.notes[note].clone();
         let counted = self.nodes[node].inbox.parts().get(self.field).cloned();
@@ -283,7 +288,8 @@ impl<'p> World<'p> {
         Ok((true, wrong))
     }
 
-    /// The first node has written so many notes, and all others have shown them.
+    /// Fast-forwards to a state in which the first node has sent `notes` messages and all nodes have
+    /// delivered them.
     fn begin(mut self, notes: u64) -> Self {
         (0..self.nodes.len()).for_each(|node| self.count(node, 0, notes));
         self.before = notes;
@@ -291,7 +297,8 @@ impl<'p> World<'p> {
         self
     }
 
-    /// As `begin`, but the rule is asked about every note. It stops before one that is not delivered, or after so many steps.
+    /// Fast-forwards like `begin`, but calls the learner's rule for every message. Stops before the first
+    /// message that is not delivered, or after `steps` interpreter steps.
     fn deliver(&mut self, notes: u64, steps: u64) {
         let most = self.program.spent() + steps;
         let delivers = Ok(Value::Variant(self.rules[0], Vec::new()));
@@ -315,7 +322,8 @@ impl<'p> World<'p> {
         self.fold();
     }
 
-    /// The first node's notes have been shown by all others: they are one event each from now on.
+    /// Collapses the history so far into one event per node. All messages must come from the first node and
+    /// have been delivered everywhere.
     fn fold(&mut self) {
         self.before += self.notes.len() as u64;
         self.notes.clear();
@@ -337,7 +345,7 @@ impl<'p> World<'p> {
         });
     }
 
-    /// Does these acts, and looks at the end.
+    /// Performs `acts` and checks the final state. Returns that state or the first violation.
     fn all(mut self, acts: &[Act]) -> Result<Result<Self, Broken>, Diagnostic> {
         for act in acts {
             if let Some(wrong) = self.act(*act)? {
@@ -350,7 +358,7 @@ impl<'p> World<'p> {
         }
     }
 
-    /// The arrivals that are still to come, in the order of the notes.
+    /// Returns the message arrivals that have not happened yet, in send order.
     fn missing(&self) -> Vec<Act> {
         let mut missing = Vec::new();
         for (place, note) in self.notes.iter().enumerate() {
@@ -361,7 +369,8 @@ impl<'p> World<'p> {
         missing
     }
 
-    /// What is wrong once everything has arrived.
+    /// Checks that every message has been delivered and none is still buffered. Call it once all messages
+    /// have arrived.
     fn end(&self) -> Option<Wrong> {
         for (node, state) in self.nodes.iter().enumerate() {
             let arrival = |note: usize| {
@@ -392,7 +401,7 @@ impl<'p> World<'p> {
         for mark in wrong.marks {
             self.steps[mark].is_marked = true;
         }
-        // Only what arrived is drawn: the run ends here, and the rest is still under way.
+        // Draw only the messages that arrived. The run ends here, with the others still in flight.
         for (place, note) in self.notes.iter().enumerate() {
             let arrived = |node: &usize| self.nodes[*node].arrived >> place & 1 == 1;
             let step = &mut self.steps[note.step];
@@ -412,13 +421,13 @@ impl<'p> World<'p> {
         }
     }
 
-    /// The run as it is shown.
+    /// Converts the steps so far into a `Run` for display.
     fn run(self) -> Run {
         let nodes = (0..self.nodes.len()).map(|node| self.name(node)).collect();
         Run { printed: self.printed, ..Run::new(nodes, self.steps) }
     }
 
-    /// What makes two states the same: what can still come of them.
+    /// Returns a key for deduplicating search states, made of the data that determines future behaviour.
     fn key(&self) -> Vec<i64> {
         let mut key = Vec::new();
         for note in &self.notes {
@@ -433,7 +442,7 @@ impl<'p> World<'p> {
     }
 }
 
-/// The numbers of a value, with their nesting.
+/// Appends a value's integers and Booleans to `into`, with markers for its variants and nesting.
 pub(crate) fn flatten(value: &Value, into: &mut Vec<i64>) {
     match value {
         Value::Int(number) => into.push(*number as i64),

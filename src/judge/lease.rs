@@ -1,7 +1,9 @@
-//! A lock that is lent, and the write that comes too late: the client looks at its lease, the storage at the token.
+//! The lease and fencing exercise. The client checks its lease before writing, and the storage checks the
+//! fencing token to reject late writes.
 //!
-//! Both functions are asked about every small case first: all orders in which up to four writes of three holders can
-//! arrive, and all borders of a lease. Then come drawn runs, in which holders are paused between looking and writing.
+//! Both functions are first tested on all small cases: every arrival order of up to four writes from three
+//! lock holders, and every boundary of a lease. Random runs follow, in which holders are paused between
+//! checking and writing.
 
 mod example;
 
@@ -37,24 +39,25 @@ const NEEDLESS: &str = say!("judge.lease.needless");
 const OVER: &str = say!("judge.lease.over");
 const EARLY: &str = say!("judge.lease.early");
 
-/// Up to this token each is tried.
+/// Every fencing token up to this value is tested.
 const HIGHEST: u64 = 1_030;
 
-/// How many writes arrive in the long runs.
+/// Base number of writes in the long test sequences.
 const MANY: usize = 40;
 
-/// How often a client looks at its lease in the first half.
+/// Number of times that a client checks its lease during the lease's first half, in the test of repeated
+/// checks.
 const LOOKS: u64 = 12;
 
-/// How long leases are, up to hours.
+/// The lease durations that are tested, in milliseconds.
 const LEASES: [u64; 4] = [1_000, 600, 40_000, 20_000_000];
 
-/// The clients, by turns the holder of the lock; the storage is the last lane.
+/// Names of the clients that take turns holding the lock. The storage node is drawn after them.
 const CLIENTS: [&str; 3] = ["alice", "bob", "carol"];
 
 fn judge(program: &Program, seeds: Range<u64>) -> Result<Found, Diagnostic> {
     let mut unwritten = None;
-    // What is written may be wrong although something else is missing.
+    // Test each implemented function even if the other is still missing.
     let mut ask = |judged: Result<Option<Broken>, Diagnostic>| match judged {
         Err(fault) if fault.when == When::Unwritten => {
             unwritten.get_or_insert(fault);
@@ -77,7 +80,8 @@ fn judge(program: &Program, seeds: Range<u64>) -> Result<Found, Diagnostic> {
     })
 }
 
-/// All orders of arrival of up to four writes with three tokens, and a late write after each token.
+/// Tests the storage with every sequence of up to four writes using three tokens, then with late writes after
+/// large tokens, and with long sequences.
 fn small_writes(program: &Program) -> Result<Option<Broken>, Diagnostic> {
     for length in 1..=4_u32 {
         for number in 0..3_u64.pow(length) {
@@ -87,7 +91,7 @@ fn small_writes(program: &Program) -> Result<Option<Broken>, Diagnostic> {
             }
         }
     }
-    // A storage may be right for small numbers only.
+    // A solution may be correct only for small tokens.
     for token in (1..HIGHEST).chain(FULL.map(|full| full - 1)) {
         if program.spent() > STEPS / 2 {
             break;
@@ -98,7 +102,7 @@ fn small_writes(program: &Program) -> Result<Option<Broken>, Diagnostic> {
             return Ok(Some(broken));
         }
     }
-    // Or for the first writes.
+    // A solution may also be correct only for the first few writes.
     for tokens in long_writes() {
         if program.spent() > STEPS / 2 {
             break;
@@ -111,11 +115,12 @@ fn small_writes(program: &Program) -> Result<Option<Broken>, Diagnostic> {
     Ok(None)
 }
 
-/// Many writes with one token, many that are refused, many tokens, a late write after each number of them, and a jump.
+/// Returns long token sequences for testing the storage: a repeated token, repeated stale tokens, rising
+/// tokens, a stale token after each number of writes, and a large jump.
 fn long_writes() -> impl Iterator<Item = Vec<u64>> {
     let first = |token: u64, then: u64| [vec![token], vec![then; MANY]].concat();
     let rising = (1..=MANY as u64).chain((1..MANY as u64).rev()).collect();
-    // One after the other, with a late one in between.
+    // Current and stale tokens alternate.
     let between = |first: u64| {
         (0..6 * MANY as u64).map(|nth| if nth == 0 { 2 } else { 1 + (nth + first) % 2 }).collect()
     };
@@ -130,7 +135,7 @@ fn long_writes() -> impl Iterator<Item = Vec<u64>> {
     ])
 }
 
-/// Writes arrive at the storage in this order.
+/// Sends writes with the given `tokens` to the learner's storage, in order, and returns the first violation.
 fn write(program: &Program, tokens: &[u64], seed: Option<u64>) -> Result<Played<u64, Broken>, Diagnostic> {
     let mut storage = program.make_default("Storage")?;
     let printed = program.take_printed();
@@ -141,7 +146,8 @@ fn write(program: &Program, tokens: &[u64], seed: Option<u64>) -> Result<Played<
             match program.call("Storage::accepts", Some(&mut storage), &mut [Value::Int((*token).into())]) {
                 Ok(answer) => (answer == Value::Bool(true), None),
                 Err(fault) if fault.when == When::Unwritten => return Err(fault),
-                // A list with a place for each token may be right, and too long here.
+                // A solution with one list entry per token may be correct but exceed the interpreter's
+                // limits.
                 Err(fault) if matches!(fault.when, When::Spent | When::Full) && *token > HIGHEST => {
                     return Ok(None);
                 }
@@ -161,7 +167,7 @@ fn write(program: &Program, tokens: &[u64], seed: Option<u64>) -> Result<Played<
     Ok(None)
 }
 
-/// The storage's answer in a word; nothing if its code stopped.
+/// Returns the label for the storage's decision on a write. `None` means that the learner's code failed.
 fn decision(is_accepted: Option<bool>) -> &'static str {
     match is_accepted {
         Some(true) => translated!("judge.lease.accepted"),
@@ -170,14 +176,15 @@ fn decision(is_accepted: Option<bool>) -> &'static str {
     }
 }
 
-/// The run of writes that were sent in the order of their tokens and arrived in this one. Each answer comes with its output.
+/// Builds a displayable run in which writes are sent in token order and arrive in the order of `tokens`.
+/// `answers` holds each write's decision label and printed output.
 fn writes(tokens: &[u64], answers: &[(&str, Vec<String>)]) -> Run {
     let holder = |token: u64| ((token - 1) % CLIENTS.len() as u64) as usize;
     let storage = CLIENTS.len();
     let mut steps: Vec<Step> = Vec::new();
     let mut sent: Vec<Option<usize>> = vec![None; tokens.len()];
     for place in 0..tokens.len() {
-        // Before this one arrives, all have been sent whose holder had the lock before.
+        // Before this write arrives, all writes from the same or earlier lock holders have been sent.
         let mut due: Vec<usize> =
             (place..tokens.len()).filter(|it| sent[*it].is_none() && tokens[*it] <= tokens[place]).collect();
         due.sort_by_key(|it| (tokens[*it], *it));
@@ -207,7 +214,7 @@ fn writes(tokens: &[u64], answers: &[(&str, Vec<String>)]) -> Run {
     without_idle(Run::new(nodes, steps))
 }
 
-/// The run without nodes to which nothing happens.
+/// Removes from `run` the nodes that take no part in it.
 fn without_idle(mut run: Run) -> Run {
     for node in (0..run.nodes.len()).rev() {
         let is_named =
@@ -226,7 +233,8 @@ fn without_idle(mut run: Run) -> Run {
     run
 }
 
-/// A client that asked, was given the lock, and looks whether it may write, perhaps not for the first time.
+/// A test case for a client's lease check: the times of the request, the grant and the check, the lease
+/// duration, and the number of earlier checks.
 #[derive(Clone, Copy)]
 struct Look {
     asked: u64,
@@ -236,14 +244,15 @@ struct Look {
     before: u64,
 }
 
-/// All borders of a lease.
+/// Tests the client's `may_write` at all boundary times of a lease.
 fn small_leases(program: &Program) -> Result<Option<Broken>, Diagnostic> {
     for lease in LEASES {
-        // In the middle of a lease the clock may become too large for small numbers.
+        // The clock may overflow a narrow integer type in the middle of a lease.
         for asked in [5_000, 0].into_iter().chain(FULL.map(|full| full - lease.min(FULL[0]) / 2)) {
-            // The last two answers are under way for most of the lease, and for longer than all of it.
+            // In the last two cases, the grant is in flight for most of the lease, and for longer than the
+            // lease.
             for way in [20, 0, lease / 2 - 1, lease - 100, lease + 50] {
-                // What is wrong by far comes first: at the border itself one mistake looks like another.
+                // Test times far past expiry first, because different mistakes look alike at the boundary.
                 let late = [3 * lease, lease + way, lease + way / 2, lease + 1, lease];
                 let looks = [way, lease / 2 - 1, lease / 2, lease - 1].into_iter().chain(late);
                 for used in looks {
@@ -255,7 +264,7 @@ fn small_leases(program: &Program) -> Result<Option<Broken>, Diagnostic> {
                 }
             }
         }
-        // Whoever has written may write again.
+        // A client that has written may write again.
         let mut look = Look { asked: 5_000, granted: 5_020, lease, now: 5_020, before: 0 };
         let mut client = look.client(program)?;
         for before in 0..LOOKS {
@@ -265,7 +274,7 @@ fn small_leases(program: &Program) -> Result<Option<Broken>, Diagnostic> {
             }
         }
     }
-    // A client is paused for so long that the time it has used does not fit a small number.
+    // Pause the client for so long that the elapsed time overflows a narrow integer type.
     for pause in FULL {
         let look = Look { asked: 5_000, granted: 5_020, lease: LEASES[0], now: 5_020 + pause, before: 0 };
         if let Err(broken) = look.ask(program, &mut look.client(program)?, None)? {
@@ -276,7 +285,7 @@ fn small_leases(program: &Program) -> Result<Option<Broken>, Diagnostic> {
 }
 
 impl Look {
-    /// The client when it has got the lock.
+    /// Creates the learner's `Client` in the state just after the lock was granted.
     fn client(self, program: &Program) -> Result<Value, Diagnostic> {
         let mut client = program.make_default("Client")?;
         if let Value::List(parts) = &mut client {
@@ -290,7 +299,7 @@ impl Look {
         Ok(client)
     }
 
-    /// Asks whether the client may write. The answer, or the promise that it breaks.
+    /// Calls the learner's `may_write`. Returns its answer, or the claim that the answer violates.
     fn ask(
         self,
         program: &Program,
@@ -298,11 +307,11 @@ impl Look {
         seed: Option<u64>,
     ) -> Result<Result<bool, Broken>, Diagnostic> {
         let used = self.now - self.asked;
-        // The last call was this client's look before, or made the client.
+        // This output comes from the client's previous check or from its construction.
         let earlier = program.take_printed();
         let (answer, fault) =
             match program.call("Client::may_write", Some(client), &mut [Value::Int(self.now.into())]) {
-                // A loop over every millisecond may be right, and takes more steps than there are here.
+                // A loop over every millisecond may be correct but exceed the step limit.
                 Err(fault)
                     if fault.when == When::Spent && self.lease.max(self.asked).max(used) > LEASES[2] / 2 =>
                 {
@@ -334,7 +343,8 @@ impl Look {
         Ok(Err(Broken { claim: claim.to_owned(), why, run, seed, fault: fault.map(crate::mistake) }))
     }
 
-    /// The run that ends with this look, which `says` tells. `earlier` was printed by the call before it.
+    /// Builds a displayable run that ends with this lease check, labelled `says`. `earlier` is the output of
+    /// the previous call.
     fn run(self, says: &str, mut earlier: Vec<String>, printed: Vec<String>) -> Run {
         let at = |time: u64| format!("{time} ms");
         let mut steps = vec![
@@ -358,8 +368,9 @@ impl Look {
     }
 }
 
-/// Holders take turns. Each looks at its lease now and then and writes if it may; some are paused in between, so that
-/// their writes arrive when others have the lock.
+/// Executes a random run in which clients take turns holding the lock. Each checks its lease at random times
+/// and writes if allowed. Some pause before writing, so their writes arrive while another client holds the
+/// lock.
 fn draw(program: &Program, seed: u64) -> Result<Option<Broken>, Diagnostic> {
     let mut chance = Chance::new(seed);
     let lease = 100 + chance.below(2_000) as u64;
@@ -367,7 +378,7 @@ fn draw(program: &Program, seed: u64) -> Result<Option<Broken>, Diagnostic> {
     let mut now = chance.below(100_000) as u64;
     let first = 1 + chance.below(40) as u64;
     for token in first..first + 2 + chance.below(4) as u64 {
-        // Each client's own clock, ahead of the others by anything.
+        // Each client's clock has an arbitrary offset.
         let clock = now + chance.below(50_000) as u64;
         let granted = clock + chance.below(lease as usize / 2) as u64;
         let mut looks: Vec<u64> = (0..3).map(|_| granted + chance.below(2 * lease as usize) as u64).collect();

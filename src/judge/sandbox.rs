@@ -1,6 +1,7 @@
-//! The interpreter's side of the sandbox: answers the simulator's requests about a learner's protocol.
+//! The interpreter's side of the sandbox, which handles the simulator's requests about a learner's protocol.
 //!
-//! A reply depends on the text and the request alone. [`lightcone_exercises::sandbox`] has their types.
+//! A reply depends only on the source code and the request. Their types are defined in
+//! [`lightcone_exercises::sandbox`].
 
 mod cache;
 mod calls;
@@ -25,27 +26,28 @@ use protocol::{Function, Protocol};
 use runner::Runner;
 use show::harmless;
 
-/// How many characters a printed line or the sentence of a failure may have.
+/// Maximum length of a printed line or a failure message, in characters.
 const MAX_SENTENCE: usize = 300;
 
-/// How many characters a way out may have. It names all else that a text lacks.
+/// Maximum length of an error's help text, in characters. The text may list all of a program's unsupported
+/// features.
 const MAX_HELP: usize = 4_000;
 
-/// The first byte of a state that holds the whole node.
+/// Tag byte that starts a serialised state containing the whole node.
 const WHOLE: u8 = 1;
-/// The first byte of a state that holds the field `disk` alone.
+/// Tag byte that starts a serialised state containing only the node's `disk` field.
 const DISK: u8 = 0;
 
-/// Reads a text: its types, its borrows, and the signatures that the simulator calls. It also runs the text's tests, so that
-/// a caller's time limit covers them.
+/// Checks a sandbox program's types, borrows and handler signatures. Also runs the program's tests, so that a
+/// caller's time limit covers them.
 ///
 /// # Errors
-/// The first mistake.
+/// Returns the first compile error.
 pub fn check(text: &str) -> Result<(), Mistake> {
     read(text).map(|protocol| _ = protocol.tests(text)).map_err(crate::mistake)
 }
 
-/// Answers a request about a text.
+/// Handles a simulator request for the program whose source code is `text`.
 #[must_use]
 pub fn reply(text: &str, request: &Request) -> Reply {
     match read(text) {
@@ -54,7 +56,8 @@ pub fn reply(text: &str, request: &Request) -> Reply {
     }
 }
 
-/// [`reply`] from bytes to bytes, for a caller in another WebAssembly module. The answer is never empty.
+/// Calls [`reply`] with a serialised request and serialises the result, for callers in another WebAssembly
+/// module. The result is never empty.
 #[must_use]
 pub fn answer(text: &str, request: &[u8]) -> Vec<u8> {
     Request::from_bytes(request).map_or(Reply::Nothing, |request| reply(text, &request)).to_bytes()
@@ -128,14 +131,16 @@ impl Protocol {
         if let Call::Always(views) = call { self.cache.always(views, run) } else { run() }
     }
 
-    /// The message, request or answer in a payload, with its type.
+    /// Decodes a payload as a protocol message, client request or client response, and returns it with its
+    /// type.
     fn payload(&self, bytes: &[u8]) -> Option<(Value, &Shape)> {
         decode(bytes, &self.message)
             .map(|it| (it, &self.message))
             .or_else(|| self.calls.as_ref()?.decode(bytes))
     }
 
-    /// The node that a state holds. One that is down, or about to start, is the default with its disk.
+    /// Decodes a node's serialised state. A node that is down or about to start has default values, except
+    /// for its `disk` field.
     fn node_of(&self, state: &[u8]) -> Value {
         if let [WHOLE, bytes @ ..] = state
             && let Some(node) = decode(bytes, &self.node)
@@ -152,13 +157,13 @@ impl Protocol {
         node
     }
 
-    /// [`Protocol::node_of`], out of the cache if it is there.
+    /// Takes the decoded node out of the cache, or decodes it with [`Protocol::node_of`] on a miss.
     fn take_node(&self, state: &[u8]) -> Value {
         self.cache.take_node(state).unwrap_or_else(|| self.node_of(state))
     }
 
     fn put_node(&self, state: Bytes, node: Value) {
-        // Compared by their texts, a float that is no number equals itself.
+        // Also compare the debug output, in which NaN equals itself.
         debug_assert!(
             node == self.node_of(&state) || format!("{node:?}") == format!("{:?}", self.node_of(&state))
         );
@@ -181,7 +186,8 @@ impl Protocol {
         }
     }
 
-    /// The arguments of a check: the nodes, and what else it asks about them.
+    /// Builds the arguments of an `always` or `at_end` check: the node states, then any further per-node data
+    /// that its signature requests.
     fn observed(&self, check: Function, views: &[NodeView]) -> Vec<Value> {
         let nodes = views.iter().map(|view| self.take_node(&view.state)).collect();
         [Value::List(nodes)].into_iter().chain(check.facts(views)).collect()

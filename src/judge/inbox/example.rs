@@ -1,6 +1,6 @@
-//! The run that shows a learner's rule at work: four satellites, and a partition that heals.
+//! The example run that demonstrates a learner's delivery rule: four satellites and a partition that heals.
 //!
-//! A right rule needs all three answers in it.
+//! A correct rule has to use all of `Deliver`, `Wait` and `Discard` in this run.
 
 use lightcone_interpreter::{Diagnostic, Program};
 use lightcone_words::translated;
@@ -8,7 +8,8 @@ use lightcone_words::translated;
 use super::{Act, World, Wrong};
 use crate::{Example, Kind, Partition, Run, SATELLITES};
 
-/// During the partition Vega's note reaches Lyra alone. After it, Lyra's note reaches all.
+/// The opening of the example run. During the partition, Vega's message reaches only Lyra. Afterwards Lyra's
+/// message reaches everyone.
 const FIRST: [Act; 6] = [
     Act::Writes(0, 0),
     Act::Arrives(0, 1),
@@ -23,7 +24,7 @@ pub(super) fn play(program: &Program) -> Result<Example, Diagnostic> {
     match act(&mut world) {
         Ok(Some(wrong)) => return Ok(Err(Box::new(world.broken(wrong, None)))),
         Ok(None) => {}
-        // The rule is not written yet.
+        // The rule is not implemented yet.
         Err(_) => {
             world
                 .steps
@@ -41,10 +42,10 @@ fn act(world: &mut World<'_>) -> Result<Option<Wrong>, Diagnostic> {
             return Ok(Some(wrong));
         }
     }
-    // Both notes are their author's first, so the second gets a name of its own.
+    // Both messages are their sender's first, so give the second a distinct label.
     world.steps[world.notes[1].step].kind =
         Kind::Sends(vec![0, 2, 3], translated!("judge.causal.reply").to_owned());
-    // Vega sends its note again, to all.
+    // Vega retransmits its message to everyone.
     world.notes[0].step = world.steps.len();
     let again = Kind::Sends(vec![1, 2, 3], translated!("judge.causal.again").to_owned());
     world.step(0, again, world.notes[0].seen.to_string());

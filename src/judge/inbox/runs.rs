@@ -1,7 +1,7 @@
-//! The runs by which a rule of delivery is tried.
+//! Generates the test runs for the causal delivery exercise.
 //!
-//! First every state that three notes on two and three nodes can lead to, the nearest first; a note may arrive twice. Then come
-//! long ones, and those of many nodes; then drawn ones, whose failure is made smaller.
+//! First comes a breadth-first search with three messages on two and three nodes, allowing one duplicate.
+//! Next are long runs and runs with many nodes, and finally random runs, whose failures are shrunk.
 
 use std::collections::{BTreeSet, VecDeque};
 use std::ops::Range;
@@ -14,29 +14,29 @@ use crate::chance::Chance;
 use crate::shrink::{Played, smaller, smallest};
 use crate::{Broken, FULL, Found, Kind, STEPS};
 
-/// The nodes and notes of the small runs, and how many acts the longest have.
+/// Bounds of the exhaustive search, as (nodes, maximum messages, maximum actions).
 const SMALL: [(usize, usize, usize); 2] = [(2, 3, 7), (3, 3, 6)];
 
-/// How many nodes the drawn runs have at most.
+/// Maximum number of nodes in a random run.
 const NODES: usize = 4;
 
-/// How many notes one author writes while another node reads them all: more than fit a byte.
+/// Number of messages in the single-sender test: enough to overflow a `u8` counter.
 const MANY: u64 = 300;
 
-/// For so many notes at the end of a very long run both orders are tried.
+/// Number of messages at the end of a very long run that are tested both in and out of order.
 const LAST: u64 = 8;
 
-/// How many notes a node has missed when it gets one that was written after them.
+/// Maximum number of earlier messages that a node has missed when a later one arrives, in the scripted runs.
 const MISSED: usize = 40;
 
-/// How many nodes there are where only two of them write: one more than drawn runs have.
+/// Number of nodes in the large-cluster test: one more than in any random run.
 const CROWD: usize = NODES + 1;
 
-/// How many notes a long run has, and one of how many is long.
+/// Parameters of long random runs, as (number of messages, n), where every nth seed gives a long run.
 const LONG: (usize, u64) = (30, 20);
 
 pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<Found, Diagnostic> {
-    // Two and three nodes side by side, so that the smallest run of all comes first.
+    // Search both cluster sizes in one queue, so that the shortest counterexample overall is found first.
     let mut queue: VecDeque<World<'_>> = VecDeque::new();
     for (nodes, ..) in SMALL {
         queue.push_back(World::new(program, nodes)?);
@@ -79,7 +79,7 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<Found, Diagn
         match far(program, notes) {
             Ok(Some(broken)) => return Ok(Found::Broken(broken)),
             Ok(None) => {}
-            // It may be right, and cannot be followed to its end here.
+            // The rule may be correct, but the interpreter cannot run it to completion.
             Err(fault) if fault.when.is_limit() => break,
             Err(fault) => return Err(fault),
         }
@@ -94,7 +94,7 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<Found, Diagn
     match found {
         Ok((broken, (acts, nodes, seed))) => {
             let (acts, broken) = in_order(acts, broken, |acts| play(program, acts, nodes, seed))?;
-            // Without those to whom nothing happens; a rule may be wrong for just these names.
+            // Remove unused nodes and replay, because the failure may depend on the original node indices.
             let named: BTreeSet<usize> =
                 acts.iter().map(|(Act::Writes(_, node) | Act::Arrives(_, node))| *node).collect();
             let new = |node: usize| named.range(..node).count();
@@ -112,13 +112,15 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<Found, Diagn
     }
 }
 
-/// A count reaches a number that does not fit two or four bytes. A rule that takes `&self` need not be asked about the notes
-/// before: if it is right it delivers them, and only `delivered` has changed by that.
+/// Tests message counts around `notes`, a value that overflows 16 or 32 bits.
+///
+/// Earlier messages can be skipped for a rule that takes `&self`: a correct rule delivers them all, which
+/// changes only `delivered`.
 fn far(program: &Program, notes: u64) -> Result<Option<Broken>, Diagnostic> {
     let after = |nodes, notes| World::new(program, nodes).map(|world| world.begin(notes));
     let mut found = one_by_one(after(2, notes - 3)?, notes + 2, STEPS)?;
     if found.is_none() {
-        // A copy of the very first note arrives.
+        // A duplicate of the very first message arrives.
         let (mut early, mut late) = (World::new(program, 2)?, after(2, notes)?);
         early.act(Act::Writes(0, 0))?;
         late.notes = early.notes;
@@ -126,7 +128,7 @@ fn far(program: &Program, notes: u64) -> Result<Option<Broken>, Diagnostic> {
         found = late.all(&[Act::Arrives(0, 1)])?.err();
     }
     if found.is_none() {
-        // An answer overtakes the note with that number.
+        // A reply overtakes message number `notes`.
         let answered = [Act::Writes(0, 0), Act::Arrives(0, 1), Act::Writes(1, 1)];
         let overtaken = [Act::Arrives(1, 2), Act::Arrives(0, 2), Act::Arrives(1, 0)];
         found = after(3, notes - 1)?.all(&[answered, overtaken].concat())?.err();
@@ -134,7 +136,8 @@ fn far(program: &Program, notes: u64) -> Result<Option<Broken>, Diagnostic> {
     Ok(found.map(|broken| Broken { why: say!("judge.causal.starts-late", why = broken.why), ..broken }))
 }
 
-/// A rule that takes `&mut self` has to be asked about every note. That is done for two bytes, and only if it fails otherwise.
+/// Tests counter overflow for a rule that takes `&mut self` and must therefore see every message. This is
+/// done only for 16-bit overflow, and only if the rule fails the quicker `far` test.
 fn far_with_memory(program: &Program, notes: u64) -> Result<Option<Broken>, Diagnostic> {
     if notes > FULL[1] || far(program, notes)?.is_none() {
         return Ok(None);
@@ -145,7 +148,8 @@ fn far_with_memory(program: &Program, notes: u64) -> Result<Option<Broken>, Diag
     one_by_one(world, end, STEPS)
 }
 
-/// One node writes and another reads, for long. Now and then two notes change places, and one comes twice.
+/// Tests a long stream of messages from one node to another. At each position, also tests swapping two
+/// messages and duplicating one.
 fn one_by_one(mut world: World<'_>, notes: u64, steps: u64) -> Result<Option<Broken>, Diagnostic> {
     let program = world.program;
     let mut last = world.clone();
@@ -157,7 +161,7 @@ fn one_by_one(mut world: World<'_>, notes: u64, steps: u64) -> Result<Option<Bro
             Err(broken) => return Ok(Some(broken)),
         };
         next.fold();
-        // In their order both are shown.
+        // Both messages are already known to be delivered when they arrive in order.
         let swapped = [Act::Writes(0, 0), Act::Writes(1, 0), second, first, second];
         let last = std::mem::replace(&mut last, std::mem::replace(&mut world, next));
         if let Err(broken) = last.all(&swapped)? {
@@ -167,13 +171,13 @@ fn one_by_one(mut world: World<'_>, notes: u64, steps: u64) -> Result<Option<Bro
     Ok(None)
 }
 
-/// The last of so many notes arrives first.
+/// Tests a run in which the last of `notes` messages arrives first.
 fn ahead(program: &Program, notes: usize) -> Result<Option<Broken>, Diagnostic> {
     let mut world = World::new(program, 2)?;
     for id in 0..notes {
         world.act(Act::Writes(id, 0))?;
     }
-    // Those before it are one event.
+    // Display all earlier sends as one event.
     let last = world.steps.pop();
     world.steps.truncate(1);
     world.steps[0].kind = Kind::Sends(vec![1], say!("judge.causal.notes", last = notes - 1));
@@ -193,7 +197,8 @@ fn ahead(program: &Program, notes: usize) -> Result<Option<Broken>, Diagnostic> 
     Ok(wrong.or_else(|| world.end()).map(|wrong| world.broken(wrong, None)))
 }
 
-/// Runs that are hardly ever drawn: a node gets a note when it has missed many or read many, and there are more nodes than elsewhere.
+/// Returns scripted runs, with their node counts, that random testing would rarely produce: a larger cluster,
+/// and a message that arrives after many others were missed or delivered.
 fn planned() -> [(Vec<Act>, usize); 3] {
     let mut missed: Vec<Act> = (0..MISSED).flat_map(|id| [Act::Writes(id, 0), Act::Arrives(id, 1)]).collect();
     missed.extend([Act::Writes(MISSED, 1), Act::Arrives(MISSED, 2), Act::Arrives(MISSED - 1, 2)]);
@@ -209,8 +214,8 @@ fn planned() -> [(Vec<Act>, usize); 3] {
     [(crowd.to_vec(), CROWD), (missed, 3), (read, 3)]
 }
 
-/// The same mistake, where all notes arrive in the order in which they were written, or all but one that is ahead: what need
-/// not wait is one event less.
+/// Simplifies a counterexample by making all messages arrive in send order, or all but one that arrives
+/// early. Each message that need not be buffered saves an event.
 fn in_order(
     mut acts: Vec<Act>,
     mut broken: Broken,
@@ -239,7 +244,8 @@ fn in_order(
     smaller(acts, broken, play)
 }
 
-/// What can happen next in a small run: one note may arrive twice.
+/// Returns the possible next actions in the exhaustive search, allowing at most one duplicate arrival per
+/// run.
 fn next(world: &World<'_>, notes: usize) -> Vec<Act> {
     let begun = world.notes.iter().map(|note| note.author + 1).max().unwrap_or(0);
     let mut acts = Vec::new();
@@ -258,23 +264,24 @@ fn next(world: &World<'_>, notes: usize) -> Vec<Act> {
     acts
 }
 
-/// Notes written before, during and after a time in which some nodes hear nothing of others.
+/// Generates a random run with delayed, reordered and duplicated messages. Returns its actions and number of
+/// nodes.
 fn draw(seed: u64) -> (Vec<Act>, usize) {
     let mut chance = Chance::new(seed);
     let nodes = 2 + chance.below(NODES - 1);
-    // A rule may be right for the first few notes only.
+    // A rule may be correct only for the first few messages.
     let is_long = seed.is_multiple_of(LONG.1);
     let notes = if is_long { LONG.0 } else { 2 + chance.below(7) };
     let (mut acts, mut mail) = (Vec::new(), Vec::new());
     for id in 0..notes {
-        // In a long run one author writes most, so that its count grows.
+        // In a long run, one node sends most of the messages, so that its counter grows large.
         let author = if is_long && chance.percent(50) { 0 } else { chance.below(nodes) };
         acts.push(Act::Writes(id, author));
         mail.extend((0..nodes).filter(|node| *node != author).map(|node| Act::Arrives(id, node)));
         for _ in 0..chance.below(nodes + 1).min(mail.len()) {
             let next = mail.swap_remove(chance.below(mail.len()));
             acts.push(next);
-            // The acknowledgement was lost, so that the bus sends it again.
+            // Simulate a lost acknowledgement, which causes a retransmission.
             if chance.percent(15) {
                 mail.push(next);
             }
@@ -286,7 +293,7 @@ fn draw(seed: u64) -> (Vec<Act>, usize) {
     (acts, nodes)
 }
 
-/// Does the acts that are possible, lets the rest arrive, and looks at the end.
+/// Replays those of `acts` that are possible, lets all remaining messages arrive, and checks the final state.
 fn play(
     program: &Program,
     acts: &[Act],

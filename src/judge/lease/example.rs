@@ -1,6 +1,8 @@
-//! The run that shows a learner's lease and fencing at work: a write arrives after that of the next holder.
+//! The example run that demonstrates a learner's lease and fencing code: a write arrives after the next lock
+//! holder's write.
 //!
-//! The judge has tried these looks and this order of tokens among its small cases, so the answers are only shown here.
+//! The judge's small cases already cover these lease checks and this token order, so the results are
+//! displayed without being checked.
 
 use lightcone_interpreter::{Diagnostic, Program, Value};
 use lightcone_words::{say, translated};
@@ -8,7 +10,7 @@ use lightcone_words::{say, translated};
 use super::{CLIENTS, LEASES, Look, decision};
 use crate::{Example, Kind, Run, Step};
 
-/// The lanes.
+/// Index of Alice's lane in the diagram, followed by those of the other nodes.
 const ALICE: usize = 0;
 const STORAGE: usize = 1;
 const BOB: usize = 2;
@@ -31,7 +33,7 @@ pub(super) fn play(program: &Program) -> Result<Example, Diagnostic> {
     Ok(Ok(Run { printed, ..Run::new(nodes, steps) }))
 }
 
-/// A holder looks at its lease, so many milliseconds after it asked for it.
+/// Returns the step in which a client checks its lease, `used` milliseconds after requesting it.
 fn look(program: &Program, node: usize, used: u64) -> Result<Step, Diagnostic> {
     let look = Look { asked: 5_000, granted: 5_020, lease: LEASES[0], now: 5_000 + used, before: 0 };
     let mut client = look.client(program)?;

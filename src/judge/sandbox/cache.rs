@@ -1,6 +1,7 @@
-//! What a thread keeps between requests: parsed programs, and for each its decoded nodes and the last reply of `always`.
+//! Per-thread caches: compiled programs and, for each, its decoded node states and the last result of
+//! `always`.
 //!
-//! Each entry is found by all the bytes that it was computed from, so a cache changes no reply and no count of steps.
+//! Every entry is keyed by all of its inputs, so caching never changes a reply or a step count.
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
@@ -13,15 +14,15 @@ use lightcone_interpreter::{Diagnostic, Shape, Value};
 
 use super::protocol::Protocol;
 
-/// How many texts each thread keeps parsed.
+/// Maximum number of compiled programs cached per thread.
 const TEXTS: usize = 8;
 
-/// How many decoded nodes each text keeps: those of two runs.
+/// Maximum number of decoded node states cached per program: enough for two runs.
 const NODES: usize = 16;
 
 type Read = Result<Rc<Protocol>, Diagnostic>;
 
-/// A text, parsed and checked.
+/// Parses and checks a sandbox program, or returns the cached result.
 pub(super) fn read(text: &str) -> Read {
     thread_local!(static KNOWN: RefCell<Vec<(String, Read)>> = const { RefCell::new(Vec::new()) });
     if let Some(read) = KNOWN.with_borrow(|known| Some(known.iter().find(|it| it.0 == text)?.1.clone())) {
@@ -35,13 +36,15 @@ pub(super) fn read(text: &str) -> Read {
     read
 }
 
-/// The cache of one text.
+/// Cached node states and check results for one sandbox program.
 pub(super) struct Cache {
-    /// States and the nodes that they decode to, the newest last.
+    /// Serialised node states with their decoded values, newest last.
     nodes: RefCell<Vec<(Bytes, Value)>>,
-    /// What `always` last saw, and its outcome. Most turns change no node.
+    /// The most recent input and outcome of the `always` check. Worth caching because most turns change no
+    /// node.
     always: RefCell<(Vec<NodeView>, Option<Outcome>)>,
-    /// Whether the node that a handler leaves is the one that its state decodes to.
+    /// Whether encoding and decoding a node is guaranteed to give the same value, so that a handler's result
+    /// can be cached directly.
     pub(super) round_trips: bool,
 }
 
@@ -50,7 +53,8 @@ impl Cache {
         Self { nodes: RefCell::default(), always: RefCell::default(), round_trips: round_trips(node) }
     }
 
-    /// Removes the node of a state, so that a handler that fails halfway leaves nothing behind.
+    /// Removes and returns the cached node for `state`. Removal ensures that a failing handler cannot leave a
+    /// half-modified node in the cache.
     pub(super) fn take_node(&self, state: &[u8]) -> Option<Value> {
         let mut nodes = self.nodes.borrow_mut();
         let place = nodes.iter().rposition(|(known, _)| **known == *state)?;
@@ -65,7 +69,7 @@ impl Cache {
         nodes.push((state, node));
     }
 
-    /// The outcome of `always`: the last one if it sees the same again, or else that of `run`.
+    /// Returns the cached outcome of the `always` check if `views` is unchanged, and otherwise calls `run`.
     pub(super) fn always(&self, views: &[NodeView], run: impl FnOnce() -> Outcome) -> Outcome {
         let (known, outcome) = &mut *self.always.borrow_mut();
         if known != views {
@@ -76,8 +80,8 @@ impl Cache {
     }
 }
 
-/// Whether every value of a type is sure to decode from its bytes as it was. Keys of a learner's own type may have another
-/// order than the codec expects.
+/// Returns whether every value of the type is guaranteed to survive encoding and decoding. Keys of a
+/// user-defined type may be ordered differently from what the codec expects.
 fn round_trips(shape: &Shape) -> bool {
     let is_key =
         |shape: &Shape| matches!(shape, Shape::Int(..) | Shape::Bool | Shape::Str) && round_trips(shape);

@@ -8,7 +8,7 @@ use lightcone_words::say;
 use super::codec::MAX_BYTES;
 use super::exceeded;
 
-/// The types of a text's workload.
+/// The request and response types of a program's client workload.
 pub(super) struct Calls {
     api: &'static Api,
     request: Shape,
@@ -20,21 +20,22 @@ impl Calls {
         Ok(Self { api, request: program.shape("Request")?, answer: program.shape("Answer")? })
     }
 
-    /// The request or answer in a payload, with its type.
+    /// Decodes a payload as a client request or response, and returns it with its type.
     pub(super) fn decode(&self, bytes: &[u8]) -> Option<(Value, &Shape)> {
         let packet = Packet::read(bytes)?;
         let request = value(&packet, self.api.requests).map(|it| (it, &self.request));
         request.or_else(|| Some((value(&packet, self.api.answers)?, &self.answer)))
     }
 
-    /// The arguments of the handler `request`, for a payload from this client.
+    /// Builds the arguments of the learner's `request` handler from a payload sent by `client`.
     pub(super) fn arguments(&self, client: u16, bytes: &[u8]) -> Option<Vec<Value>> {
         let packet = Packet::read(bytes)?;
         let call = Value::List(vec![Value::Int(client.into()), Value::Int(packet.number.into())]);
         Some(vec![call, value(&packet, self.api.requests)?])
     }
 
-    /// An answer as a message to its client, whose lane follows those of the nodes. One to no client is left out.
+    /// Converts a response into a message to its client. Clients are numbered after the `nodes` nodes.
+    /// Returns `None` if the client does not exist.
     pub(super) fn send(&self, parts: &[Value], nodes: u16, at: Spot) -> Result<Option<Effect>, Diagnostic> {
         let [call, Value::Variant(tag, fields)] = parts else { return Ok(None) };
         let [Value::Int(client), Value::Int(number)] = call.parts() else { return Ok(None) };
@@ -55,7 +56,8 @@ impl Calls {
     }
 }
 
-/// A packet as a value of the enum with these variants, if it is one.
+/// Converts a packet to a value of the enum with the given `variants`, or returns `None` if its variant is
+/// not among them.
 fn value(packet: &Packet, variants: &[Variant]) -> Option<Value> {
     let tag = variants.iter().position(|it| *it == packet.variant)?;
     let values = (0..packet.values.len()).map(|place| Value::Int(packet.value(place))).collect();

@@ -1,13 +1,14 @@
-//! A learner's values as bytes, and back. Reading checks everything against the type, since a fault may have changed the bytes.
+//! Serialises and deserialises interpreter values. Decoding validates everything against the type, because a
+//! fault may have corrupted the bytes.
 
 use std::cmp::Ordering;
 
 use lightcone_interpreter::{Fields, Shape, Value, duration};
 
-/// How many bytes a node's state or a message may take.
+/// Maximum serialised size of a node's state or a message, in bytes.
 pub(super) const MAX_BYTES: usize = 8_000;
 
-/// Appends a value; `None` if the bytes would be more than [`MAX_BYTES`].
+/// Appends the encoding of `value` to `into`. Returns `None` if the output exceeds [`MAX_BYTES`].
 pub(super) fn encode(value: &Value, shape: &Shape, into: &mut Vec<u8>) -> Option<()> {
     match (value, shape) {
         (Value::Int(number), Shape::Int(0, _)) => put(*number as u64, into),
@@ -33,7 +34,7 @@ pub(super) fn encode(value: &Value, shape: &Shape, into: &mut Vec<u8>) -> Option
             put((*tag).into(), into);
             encode_fields(parts, &variants.get(usize::from(*tag))?.1, into)?;
         }
-        // Every value takes a byte, so that a list's length is bounded by the bytes behind it.
+        // Every value takes at least one byte, so that the remaining input bounds a list's length.
         (Value::List(parts), Shape::Fields(_)) if parts.is_empty() => into.push(0),
         (Value::List(parts), Shape::Fields(fields)) => encode_fields(parts, fields, into)?,
         (Value::List(items), Shape::List(of, _) | Shape::Set(of, _)) => {
@@ -62,7 +63,7 @@ fn put(mut number: u64, into: &mut Vec<u8>) {
     into.push(number as u8);
 }
 
-/// The value that takes up all of `bytes`, if they are one of this type.
+/// Decodes a value of type `shape`. Returns `None` if `bytes` is invalid or has trailing data.
 pub(super) fn decode(mut bytes: &[u8], shape: &Shape) -> Option<Value> {
     take(&mut bytes, shape).filter(|_| bytes.is_empty())
 }
@@ -96,7 +97,8 @@ fn take(bytes: &mut &[u8], shape: &Shape) -> Option<Value> {
             let length = length(bytes).filter(|length| fixed.is_none_or(|fixed| fixed == *length))?;
             Value::List((0..length).map(|_| take(bytes, of)).collect::<Option<_>>()?)
         }
-        // Only the learner's code knows an order of its own. The interpreter's searches end in any order.
+        // A custom ordering cannot be validated without the learner's code. The interpreter's binary searches
+        // terminate even on unsorted data.
         Shape::Set(of, is_derived) => {
             let items: Vec<Value> = (0..length(bytes)?).map(|_| take(bytes, of)).collect::<Option<_>>()?;
             (!is_derived || items.is_sorted_by(|a, b| order(a, b).is_lt())).then_some(Value::List(items))?
@@ -135,7 +137,7 @@ fn length(bytes: &mut &[u8]) -> Option<usize> {
     below(bytes.len(), bytes)
 }
 
-/// The derived order, in which the interpreter keeps sets and maps.
+/// Compares two values as a derived `Ord` would. The interpreter stores sets and maps in this order.
 fn order(a: &Value, b: &Value) -> Ordering {
     match (a, b) {
         (Value::Int(a), Value::Int(b)) => a.cmp(b),
@@ -150,7 +152,8 @@ fn order(a: &Value, b: &Value) -> Ordering {
     }
 }
 
-/// Adds one to the number of this rank in a value, counted in a circle; `false` if it has none that can grow.
+/// Tampers with a value by incrementing one of its integers, selected by `rank` modulo their count. Returns
+/// `false` if no integer can be incremented.
 pub(super) fn forge(value: &mut Value, shape: &Shape, rank: usize) -> bool {
     let mut numbers = Vec::new();
     collect_numbers(value, shape, &mut numbers);
@@ -158,7 +161,8 @@ pub(super) fn forge(value: &mut Value, shape: &Shape, rank: usize) -> bool {
     chosen.map(|place| *numbers[place] += 1).is_some()
 }
 
-/// Leaves out sets and the keys of maps, whose order a change could break.
+/// Collects the integers in `value` that can be incremented. Skips sets and maps, whose ordering a change
+/// could break.
 fn collect_numbers<'v>(value: &'v mut Value, shape: &Shape, into: &mut Vec<&'v mut i128>) {
     let (parts, fields) = match (value, shape) {
         (Value::Int(number), Shape::Int(_, most)) if *number < *most => return into.push(number),

@@ -1,14 +1,15 @@
-//! Finds the node that a failed `at_end` is about.
+//! Finds the node that is responsible for a failed `at_end` check.
 //!
-//! If the failing assertion read one node, it is that one. Otherwise it is one of the last two that were read, provided that the
-//! failure follows its state when two nodes are swapped. That holds for a loop that stops at a bad node, and not for a sum or a
-//! comparison of two fixed nodes.
+//! If the failing assertion read only one node, that node is responsible. Otherwise it is one of the last two
+//! nodes read, provided that the failure moves with its state when it is swapped with another node. This
+//! holds for a loop that stops at a bad node, but not for a sum or a comparison of two fixed nodes.
 
 use lightcone_interpreter::{Program, Value};
 
 use super::protocol::Function;
 
-/// `args` are those of the check, each with an item a node. `None` if the check passes, or its failure singles out no node.
+/// Returns the index of the node that makes `check` fail, or `None` if the check passes or no single node is
+/// responsible. Each of `args` is a list with one element per node.
 pub(super) fn find(program: &Program, check: Function, args: &[Value]) -> Option<u16> {
     let fail_swapped = |one: u16, other: u16| {
         let mut args = args.to_vec();

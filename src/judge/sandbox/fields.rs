@@ -1,4 +1,5 @@
-//! The fields of a node for a story and the debugger: split for recombining, compared, and written much as `{:?}` would.
+//! Splits, compares and formats a node's fields, for the narration of a run and for the debugger. The format
+//! resembles `{:?}`.
 
 use lightcone_exercises::sandbox::{Change, FieldText};
 use lightcone_interpreter::{Fields, Shape, Value, letter};
@@ -6,21 +7,23 @@ use lightcone_interpreter::{Fields, Shape, Value, letter};
 use super::codec::encode;
 use super::show::{are_named, brief, harmless, variant};
 
-/// Two values that take more characters than this are written without what they share.
+/// If an old and a new value together exceed this many characters, only their differing parts are shown.
 const LONG: usize = 72;
 
-/// How many characters a value or a message may take, and how many a change beside a lane.
+/// Maximum length of a displayed value or message, in characters. `MAX_TAG` is the limit for a change shown
+/// next to a lane.
 const MAX_VALUE: usize = 200;
 const MAX_TAG: usize = 40;
 
-/// How many items of a collection are written.
+/// Maximum number of collection items shown in an abbreviated value.
 const MAX_ITEMS: usize = 6;
 
-/// How many characters a value may take in the debugger, and how many of them precede the first difference of longer ones.
+/// Maximum length of a value in the debugger, in characters. Longer values are shown from `CONTEXT`
+/// characters before their first difference.
 const MAX_FULL: usize = 600;
 const CONTEXT: usize = 60;
 
-/// A field that is no struct, with its path: `disk.log`.
+/// A field that is not itself a struct, with its dotted path, such as `disk.log`.
 struct Leaf<'a> {
     path: String,
     value: &'a Value,
@@ -49,12 +52,12 @@ fn member(path: &str, name: &str) -> String {
     if path.is_empty() { name.to_owned() } else { format!("{path}.{name}") }
 }
 
-/// A state in parts. `head` is what it has before its fields.
+/// Serialises a node's state in pieces: the header `head`, then one piece per leaf field.
 pub(super) fn split(head: &[u8], node: &Value, shape: &Shape) -> Vec<Vec<u8>> {
     [head.to_vec()].into_iter().chain(leaves("", node, shape).iter().map(Leaf::bytes)).collect()
 }
 
-/// Every field in full, with its old value if it has changed.
+/// Formats every field of a node for the debugger, including its old value if it has changed.
 pub(super) fn list(before: &Value, after: &Value, shape: &Shape) -> Vec<FieldText> {
     let field = |(old, new): (Leaf<'_>, Leaf<'_>)| {
         let [was, is] = from_difference([&old, &new].map(|leaf| in_full(leaf.value, leaf.shape)));
@@ -64,7 +67,7 @@ pub(super) fn list(before: &Value, after: &Value, shape: &Shape) -> Vec<FieldTex
     leaves("", before, shape).into_iter().zip(leaves("", after, shape)).map(field).collect()
 }
 
-/// Cuts two texts so that their first difference stays in sight.
+/// Truncates two strings so that their first difference remains visible.
 fn from_difference(texts: [String; 2]) -> [String; 2] {
     let is_long = texts.iter().any(|text| text.chars().count() > MAX_FULL);
     let first = texts[0].chars().zip(texts[1].chars()).position(|(old, new)| old != new);
@@ -75,7 +78,7 @@ fn from_difference(texts: [String; 2]) -> [String; 2] {
     })
 }
 
-/// The differences of two nodes, for sentences and labels.
+/// Returns the changes between two states of a node, each as a description and a short label.
 pub(super) fn compare(before: &Value, after: &Value, shape: &Shape) -> Vec<Change> {
     let mut changes = Vec::new();
     for (place, (old, new)) in (1..).zip(leaves("", before, shape).iter().zip(leaves("", after, shape))) {
@@ -90,7 +93,7 @@ pub(super) fn compare(before: &Value, after: &Value, shape: &Shape) -> Vec<Chang
     changes
 }
 
-/// A message with the names of its fields.
+/// Formats a message with its field names, abbreviated if `is_short` is set.
 pub(super) fn quote(message: &Value, shape: &Shape, is_short: bool) -> String {
     match is_short {
         true => harmless(&written(message, shape), MAX_VALUE),
@@ -98,7 +101,7 @@ pub(super) fn quote(message: &Value, shape: &Shape, is_short: bool) -> String {
     }
 }
 
-/// The innermost named parts in which two values differ.
+/// Returns the innermost named fields in which two values differ, each as (path, both values, type).
 fn differences<'a>(
     path: &str,
     values @ [old, new]: [&'a Value; 2],
@@ -123,7 +126,7 @@ fn differences<'a>(
 
 type Writer = fn(&Value, &Shape) -> String;
 
-/// Two values as text. Of long ones, only the items or the names of the variants that tell them apart.
+/// Formats an old and a new value. Long values are reduced to the items or variant names that differ.
 fn contrasted(values: [&Value; 2], shape: &Shape, long: usize, write: Writer) -> [String; 2] {
     let whole = values.map(|value| write(value, shape));
     let is_short = whole.iter().map(|text| text.chars().count()).sum::<usize>() <= long;
@@ -162,7 +165,8 @@ fn contrasted(values: [&Value; 2], shape: &Shape, long: usize, write: Writer) ->
     }
 }
 
-/// Items of a collection, with an ellipsis for those that are left out before and behind them.
+/// Formats up to `most` items of a collection, with an ellipsis for any that are omitted before or after
+/// them.
 fn collection(
     items: Vec<&Value>,
     [has_head, has_tail]: [bool; 2],
@@ -182,10 +186,10 @@ fn collection(
     if matches!(shape, Shape::List(..)) { format!("[{all}]") } else { format!("{{{all}}}") }
 }
 
-/// A value for a sentence.
+/// Formats a value in abbreviated form, for use in a sentence.
 fn written(value: &Value, shape: &Shape) -> String {
     match shape {
-        // A workload's `Call` is in most of its messages, and the names of its fields would bury the others.
+        // Most of a workload's messages contain a `Call`, whose field names would crowd out the other fields.
         Shape::Fields(fields) if fields.iter().map(|(name, _)| name).eq(["client", "number"]) => {
             brief(value, shape)
         }
@@ -193,7 +197,7 @@ fn written(value: &Value, shape: &Shape) -> String {
     }
 }
 
-/// A value with all its items and digits.
+/// Formats a value without omitting any items or digits.
 fn in_full(value: &Value, shape: &Shape) -> String {
     match (value, shape, value.parts()) {
         (Value::Float(number), ..) => format!("{number:?}"),
@@ -204,7 +208,8 @@ fn in_full(value: &Value, shape: &Shape) -> String {
     }
 }
 
-/// A value with the names of its fields, and `most` items of a collection. A struct's own name is not known.
+/// Formats a value with its field names, showing at most `most` items of a collection. Struct names are
+/// omitted, because `Shape` lacks them.
 fn named(value: &Value, shape: &Shape, write: Writer, most: usize) -> String {
     let parts = value.parts();
     match (shape, variant(value, shape)) {

@@ -1,4 +1,4 @@
-//! Repeats a call with the interpreter's recorder.
+//! Repeats a call with coverage recording enabled, to find the lines that it executes.
 
 use lightcone_exercises::sandbox::{Call, Lines, Skipped};
 
@@ -6,7 +6,7 @@ use super::protocol::Protocol;
 use super::runner::Runner;
 
 impl Protocol {
-    /// What a call runs of the learner's own lines.
+    /// Returns the lines of the learner's code that `call` executes, and the parts of them that it skips.
     pub(super) fn lines_of(&self, text: &str, call: &Call) -> Option<Lines> {
         let recorder = self.recorder(text)?;
         let (outcome, entered) = Runner::run(self, recorder.program(), call);

@@ -1,6 +1,7 @@
-//! Longer runs in which two want to lead at once, or one begins anew with votes from before.
+//! Longer election tests, in which two candidates compete or a candidate retries after receiving too few
+//! votes.
 //!
-//! Which runs are tried otherwise is in `runs`.
+//! The other test runs are in `runs`.
 
 use std::collections::VecDeque;
 
@@ -9,13 +10,15 @@ use lightcone_interpreter::{Diagnostic, Program};
 use super::super::Mail;
 use super::{Act, Bad, MAIL, World};
 
-/// How many nodes there are at most where two candidates share them.
+/// Largest cluster size in the test that partitions the nodes between two candidates.
 pub(super) const PARTED: usize = 7;
 
-/// How often two rivals wake before anybody hears them.
+/// The tested numbers of times that two competing candidates time out before any of their messages is
+/// delivered.
 const RIVALS: std::ops::RangeInclusive<usize> = 2..=9;
 
-/// What goes wrong in them first. Those with many nodes are tried only if nothing is known to be wrong yet.
+/// Runs the tests with competing candidates and returns the first failure. Large clusters are tested only if
+/// `is_well`, meaning that no failure is known yet.
 pub(super) fn judge(program: &Program, is_well: bool) -> Result<Option<Bad>, Diagnostic> {
     for nodes in 3..=4 {
         if let Some(found) = rivals(program, nodes)? {
@@ -32,18 +35,19 @@ pub(super) fn judge(program: &Program, is_well: bool) -> Result<Option<Bad>, Dia
     Ok(None)
 }
 
-/// The smallest majority is enough, also where it is a smaller share of all nodes than three of five.
+/// Checks that a bare majority can elect a leader, even when it is less than three fifths of the cluster.
 fn bare(program: &Program, nodes: usize) -> Result<Option<Bad>, Diagnostic> {
     World::new(program, nodes)?.calm(&(0..=nodes / 2).collect::<Vec<_>>(), None)
 }
 
-/// Two wake equally often before anybody hears them, so that they want to lead the same term, and not the first.
+/// Tests two candidates that time out equally often before any delivery, so that they compete for the same
+/// term, later than the first.
 fn rivals(program: &Program, nodes: usize) -> Result<Option<Bad>, Diagnostic> {
     let all: Vec<usize> = (0..nodes).collect();
     for times in RIVALS {
         let mut world = World::new(program, nodes)?;
         let mut acts: Vec<Act> = (0..2 * times).map(|nth| Act::Wakes(nth / times)).collect();
-        // The others hear the last of it.
+        // Only each candidate's most recent requests are delivered.
         for place in 0.. {
             let Some(act) = acts.get(place) else { break };
             if let Some(wrong) = world.act(*act)? {
@@ -64,8 +68,10 @@ fn rivals(program: &Program, nodes: usize) -> Result<Option<Bad>, Diagnostic> {
     Ok(None)
 }
 
-/// Two want to lead, and each hears its own part of the nodes alone. One part has no majority, and says everything three times:
-/// only from seven nodes on does that part who counts votes from who counts voters.
+/// Tests two candidates on opposite sides of a partition. Each vote for the minority's candidate is delivered
+/// three times.
+///
+/// It takes at least seven nodes for this test to distinguish counting votes from counting distinct voters.
 fn parted(program: &Program, nodes: usize) -> Result<Option<Bad>, Diagnostic> {
     let mut world = World::new(program, nodes)?;
     let fewer = (nodes - 1) / 2;
@@ -91,7 +97,8 @@ fn parted(program: &Program, nodes: usize) -> Result<Option<Bad>, Diagnostic> {
     Ok(None)
 }
 
-/// One wants to lead, gets some votes and too few, and begins anew: what it got before counts no more.
+/// Tests a candidate that receives too few votes and starts a new term, in which the old votes must not
+/// count.
 fn anew(program: &Program, nodes: usize) -> Result<Option<Bad>, Diagnostic> {
     for heard in 2..=nodes / 2 {
         let mut world = World::new(program, nodes)?;

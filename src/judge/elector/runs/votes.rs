@@ -1,6 +1,6 @@
-//! Nodes that vote twice in a term, where none of the small or planned runs has come to two leaders by it.
+//! Detects nodes that vote twice in a term, in case no small or scripted run turned that into two leaders.
 //!
-//! Which runs are tried otherwise is in `runs`.
+//! The other test runs are in `runs`.
 
 use lightcone_interpreter::{Diagnostic, Program};
 
@@ -9,20 +9,20 @@ use crate::Broken;
 use crate::chance::Chance;
 use crate::shrink::smallest;
 
-/// How many runs are drawn, and how many events each has.
+/// Number of random runs. `EVENTS` limits the length of each.
 const RUNS: u64 = 400;
 const EVENTS: usize = 24;
 
-/// How many nodes want to lead.
+/// Number of competing candidates in a random run.
 const RIVALS: usize = 3;
 
-/// How many terms lie between two questions for votes in the same one.
+/// The tested delays of a vote request, measured in election terms.
 const LATE: std::ops::RangeInclusive<usize> = 1..=12;
 
 pub(super) fn judge(program: &Program) -> Result<Option<Broken>, Diagnostic> {
     for late in LATE {
-        // The questions of the second node are late. Meanwhile the first one leads term after term, or leads once, and then who
-        // voted for it goes on by itself.
+        // The second node's requests are delayed. Meanwhile the first node either wins term after term, or
+        // wins once, after which its voter keeps timing out alone.
         let reign = |nth| [Act::Wakes(0), Act::Arrives(0, 2, 2 * nth + 1), Act::Arrives(2, 0, 2 * nth)];
         let reigns: Vec<Act> = (0..late).flat_map(reign).collect();
         let alone: Vec<Act> = reign(0).into_iter().chain((0..late).map(|_| Act::Wakes(2))).collect();
@@ -42,7 +42,8 @@ pub(super) fn judge(program: &Program) -> Result<Option<Broken>, Diagnostic> {
     Ok(smallest(program, 0..RUNS, drawn)?.ok().map(|(broken, ())| broken))
 }
 
-/// Some nodes ask for votes at once, and what they send arrives in any order, perhaps again.
+/// Executes a random run in which several candidates request votes at once, and messages are reordered and
+/// duplicated.
 fn draw(program: &Program, seed: u64) -> Result<Option<Bad>, Diagnostic> {
     let mut chance = Chance::new(seed);
     let mut events = 0;

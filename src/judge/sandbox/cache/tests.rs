@@ -1,4 +1,4 @@
-//! A thread that has answered other requests gives the reply of one that has answered none.
+//! Tests that a thread with a warm cache gives the same replies as a fresh thread.
 
 use lightcone_exercises::sandbox::{
     Bytes, Call, EffectKind, HandlerCall, Input, NodeView, Outcome, Reply, Request,
@@ -6,7 +6,8 @@ use lightcone_exercises::sandbox::{
 
 use crate::sandbox::{answer, reply};
 
-/// `fail` and `flood` change the node and then fail. `always` fails for some nodes, and for some skews.
+/// The test program. Its `fail` and `flood` timers modify the node and then fail. Its `always` check fails
+/// for some states and clock skews.
 const TEXT: &str = r#"
 #[derive(Clone)]
 enum Message { Hello }
@@ -34,7 +35,8 @@ fn view(state: &Bytes, skew: i64) -> NodeView {
     NodeView { state: state.clone(), skew, is_up: true, is_honest: true }
 }
 
-/// Requests with the replies that this thread gave: two nodes that run, fail, crash and are rewound.
+/// Drives two nodes through handler calls, failures, crashes and rewinds on the current thread. Returns each
+/// request with its outcome.
 fn walk(text: &str) -> Vec<(Request, Outcome)> {
     let mut asked = Vec::new();
     let mut ask = |call: Call| {
@@ -74,7 +76,8 @@ fn walk(text: &str) -> Vec<(Request, Outcome)> {
 
 #[test]
 fn cached_and_uncached_replies_are_equal() {
-    // The same bytes are another node in the second text. Keys of the third are of a kind that is always decoded.
+    // In the second program, the same bytes decode to a different node. The third has a key type that forces
+    // decoding.
     let signed = TEXT.replace("Vec<u64>", "Vec<i64>").replace("push(net.now)", "push(net.now as i64)");
     let pairs =
         TEXT.replace("Map<u64,", "Map<(u64, bool),").replace("insert(net.now,", "insert((net.now, true),");
@@ -89,11 +92,11 @@ fn cached_and_uncached_replies_are_equal() {
         assert!(failures().any(|failure| failure.is_panic) && failures().any(|failure| !failure.is_panic));
         std::thread::scope(|scope| {
             for (nth, (request, outcome)) in walked.iter().enumerate() {
-                // Encoded, as in a browser.
+                // Use the serialised interface, as a browser does.
                 let uncached = scope.spawn(|| answer(text, &request.to_bytes())).join().expect("a reply");
                 assert_eq!(Reply::from_bytes(&uncached), Some(Reply::Call(outcome.clone())), "request {nth}");
             }
-            // Threads that share the requests, each in an order of its own.
+            // Send the same requests from several threads, each in a different order.
             for stride in 1..4 {
                 let walked = &walked;
                 scope.spawn(move || {
