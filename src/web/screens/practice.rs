@@ -1,4 +1,5 @@
-//! The screen Practice: one generated problem beside its rule, or the choice of a kind.
+//! The Practice screen. It shows a generated problem with the rule that it exercises, or the list of problem
+//! kinds.
 
 mod chooser;
 pub(crate) mod exam;
@@ -23,7 +24,7 @@ use crate::kit::words::say;
 use crate::shell::host::Host;
 use crate::shell::next;
 
-/// The screen below its header.
+/// Builds the Practice screen, excluding the header.
 pub fn view(host: Host, address: Option<Address>) -> El {
     let title = el("h1").attr("tabindex", "-1");
     dom::start_at(title.raw());
@@ -33,12 +34,12 @@ pub fn view(host: Host, address: Option<Address>) -> El {
     }
 }
 
-/// A link to a problem, or to the choice of a kind.
+/// Builds a link to a practice problem, or to the list of problem kinds if `address` is `None`.
 pub fn link(address: Option<Address>) -> El {
     el("a").attr("href", &Route::Practice(address).to_fragment())
 }
 
-/// A link to a new problem of a kind.
+/// Builds a link to a new practice problem of the given kind.
 pub fn to_kind(kind: Kind) -> El {
     link(Some(Solved::of(kind).offer()))
 }
@@ -86,7 +87,7 @@ fn with_problem(host: Host, address: Address, title: El) -> El {
     ])
 }
 
-/// The button to another problem, or up the ladder.
+/// Builds the button that opens another random problem or, for construction problems, the next level.
 fn onward(address: Address) -> El {
     let (seed, name) = match address.kind {
         Kind::Construct => {
@@ -98,7 +99,7 @@ fn onward(address: Address) -> El {
     button("", move || crate::shell::address::go(&fragment)).text(name)
 }
 
-/// The three sizes, or the rungs of the ladder.
+/// Builds links to the three sizes of a problem or, for construction problems, to each level.
 fn variants(address: Address, solved: &Solved) -> El {
     let variant = |to: Address, is_current: bool| {
         link(Some(to)).attr("aria-current", if is_current { "true" } else { "false" })
@@ -115,7 +116,8 @@ fn variants(address: Address, solved: &Solved) -> El {
     }))
 }
 
-/// The problem's figure, or the learner's own, in the notation.
+/// Returns the source of the problem's figure in figure notation. If the answer is itself a figure, returns
+/// that instead.
 fn source(attempt: &Attempt) -> String {
     let mut run = if let Answer::Run(run) = attempt.shown() { run } else { attempt.problem.run.clone() };
     if let Task::Cut(counts) = &attempt.problem.task {

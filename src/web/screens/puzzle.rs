@@ -1,7 +1,7 @@
-//! The screen Step: the ladder of puzzles, and one of them on its board.
+//! The Step screen: the ordered list of puzzles (the ladder), and the board on which one of them is played.
 //!
-//! The board is a component of its own. Make a [`Table`] for a game whose programs are admitted, and show it by
-//! [`game::view`], or without rules by [`stage::view`].
+//! The board is a reusable component. Load the game's programs with [`admit`], create a [`Table`], and
+//! display it with [`game::view`], or with [`stage::view`] to omit the rules.
 
 mod bar;
 mod closing;
@@ -35,15 +35,16 @@ use crate::kit::{dom, interpreter, storage};
 use crate::shell::host::Host;
 use crate::shell::{address, library, next};
 
-/// What stands below the ladder.
+/// The content shown below the list of puzzles.
 #[derive(Clone)]
 enum Content {
     Loading,
     Failed(String),
-    /// A puzzle, the game to go on with, and what was wrong with the address.
+    /// An open puzzle, the encoded moves to resume from, and an error message (possibly empty) about the URL
+    /// or loading.
     Open(Puzzle, String, String),
     Free(free::Content),
-    /// The closing card.
+    /// The summary shown after the last puzzle.
     End,
 }
 
@@ -51,16 +52,16 @@ enum Content {
 struct Step {
     host: Host,
     ladder: RwSignal<Ladder>,
-    /// Whether it has the puzzles of every file.
+    /// Whether all puzzle files have loaded.
     is_loaded: StoredValue<bool>,
     content: RwSignal<Content>,
-    /// The address that is shown or being loaded.
+    /// The puzzle address that is currently shown or loading.
     own: StoredValue<Option<Address>>,
-    /// Changes when a round is won.
+    /// A counter that increases when a round is won, so that views refresh.
     wins: RwSignal<u32>,
 }
 
-/// The screen below its header.
+/// Builds the Step screen, excluding the header.
 pub fn view(host: Host) -> El {
     let step = Step {
         host,
@@ -119,7 +120,7 @@ impl Step {
         self.own.set_value(Some(address.clone()));
         spawn_local(async move {
             let content = self.load(&address).await.unwrap_or_else(Content::Failed);
-            // Another address may have been opened meanwhile, or another screen.
+            // The user may have opened another puzzle or screen in the meantime.
             if self.own.try_get_value().flatten() == Some(address) {
                 self.content.set(content);
             }
@@ -145,7 +146,7 @@ impl Step {
         let ladder = self.ladder.try_get_untracked().unwrap_or_default();
         let Some(first) = ladder.main().chain(ladder.side()).next() else { return Err(problem) };
         let (named, unfinished) = (ladder.find(&address.puzzle), ladder.unfinished(&storage::setting));
-        // An incomplete ladder would lead to the wrong puzzle.
+        // If some puzzles failed to load, the fallback below could pick the wrong one.
         if named.is_none() && !problem.is_empty() {
             return Err(problem);
         }
@@ -184,7 +185,7 @@ impl Step {
         let problem = game.resume(moves).err().unwrap_or(problem);
         let marks = ladder::marks(puzzle);
         if let Some(stored) = storage::setting(&moves_key(&puzzle.id)).filter(|_| moves.is_empty()) {
-            // The puzzle may have changed since.
+            // Replay the stored moves to check them, because the puzzle may have changed since.
             let mut won = Game::new(&puzzle.spec);
             if won.resume(&stored).is_ok() && won.won().is_some() {
                 game = won;

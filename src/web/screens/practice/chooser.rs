@@ -1,4 +1,4 @@
-//! The choice of a kind, each with a picture of a solved problem.
+//! The list of practice problem kinds, each with a thumbnail of a solved problem.
 
 use lightcone_analysis::practice::{Kind, Problem, Size};
 use lightcone_app::practice::{paper, ways};
@@ -8,7 +8,7 @@ use super::{Solved, exam, link, solved};
 use crate::kit::el::{El, el};
 use crate::kit::words::say;
 
-/// The width at which the pictures are laid out before they are scaled down, in pixels.
+/// Width at which the thumbnails are laid out before being scaled down, in pixels.
 const WIDTH: f64 = 520.0;
 const SEED: u64 = 4;
 

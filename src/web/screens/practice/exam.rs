@@ -1,4 +1,5 @@
-//! The mock exam: its problems one at a time, and the answers in the browser's storage, which all tabs share.
+//! The mock exam. It shows one problem at a time, and saves the answers in browser storage that all tabs
+//! share.
 
 pub mod paper;
 mod result;
@@ -17,38 +18,40 @@ use crate::kit::words::say;
 use crate::kit::{dom, storage};
 use crate::shell::host::Host;
 
-/// The setting with the path of the exam that was answered last. A sitting's name is this, a dash and its path.
+/// The setting that holds the path of the most recently answered exam. Each exam's answers are stored under
+/// `exam-PATH`.
 const LATEST: &str = "exam";
 
 thread_local! {
-    /// Changes when another tab writes to the storage.
+    /// A signal that fires when another tab writes to browser storage.
     static WRITTEN: ArcRwSignal<()> = {
         dom::listen(&window(), "storage", |_: web_sys::Event| WRITTEN.with(|written| written.set(())));
         ArcRwSignal::new(())
     };
 }
 
-/// Makes the calling effect run again when another tab writes to the storage.
+/// Makes the current effect run again when another tab writes to browser storage.
 pub fn track_other_tabs() {
     WRITTEN.with(Track::track);
 }
 
-/// The state of the screen. Copies are the same.
+/// The state of the mock exam screen. Copies of this handle share state.
 #[derive(Clone, Copy)]
 struct Desk {
     exam: StoredValue<Exam>,
     problems: StoredValue<Vec<Problem>>,
     sitting: RwSignal<Sitting>,
-    /// The place of the problem on show. The page that ends the exam follows the last.
+    /// The index of the displayed problem. One past the last problem is the page for finishing the exam.
     at: RwSignal<usize>,
 }
 
-/// A link to the exam of this path, or with an empty one to the choice of kinds and size.
+/// Builds a link to the exam at `path`, or to the exam setup page if `path` is empty.
 pub fn link(path: &str) -> El {
     el("a").attr("href", &Route::Exam(path.to_owned()).to_fragment())
 }
 
-/// The screen below its header, and the sheets that a print shows in its place.
+/// Builds the mock exam screen, excluding the header, and the sheets that replace it when the page is
+/// printed.
 pub fn view(host: Host, path: &str) -> Vec<El> {
     let exam = match Exam::parse(path) {
         Ok(exam) => exam,
@@ -86,7 +89,7 @@ fn stored(exam: &Exam) -> Sitting {
     Sitting::read(&storage::setting(&setting(exam)).unwrap_or_default(), exam)
 }
 
-/// Such as "Mock exam 7".
+/// Returns an exam's display name, such as "Mock exam 7".
 fn name(exam: &Exam) -> String {
     say!("exam.name", seed = exam.seed)
 }
@@ -102,7 +105,8 @@ fn print() -> El {
 }
 
 impl Desk {
-    /// Changes the sitting as it is stored, since another tab may have changed it too.
+    /// Applies `change` to the exam's saved answers. They are reloaded first, because another tab may have
+    /// modified them.
     fn change(self, change: impl FnOnce(&mut Sitting)) {
         let exam = self.exam.get_value();
         let mut sitting = stored(&exam);
@@ -117,18 +121,19 @@ impl Desk {
         self.at.set(to);
     }
 
-    /// Such as "2. Vector clocks".
+    /// Returns the numbered title of a problem, such as "2. Vector clocks".
     fn label(self, place: usize) -> String {
         format!("{}. {}", place + 1, self.exam.with_value(|exam| exam.kinds[place].title()))
     }
 
-    /// The way back to Practice, and the exam's name.
+    /// Builds the breadcrumb: a link back to Practice, followed by the exam's name.
     fn place(self) -> El {
         let practice = super::link(None).text(say!("practise.title"));
         el("p").class("practice-place").child(practice).text(" · ").text(&self.exam.with_value(name))
     }
 
-    /// A problem, or behind the last one the page that ends the exam.
+    /// Builds the page for the problem with index `at`, or the finishing page if `at` is past the last
+    /// problem.
     fn open(self, at: usize) -> El {
         let head = el("div").class("practice-head").child(self.place()).child(self.tabs(at));
         let (head, board) = match self.problems.with_value(|all| all.get(at).cloned()) {
@@ -180,7 +185,8 @@ impl Desk {
         problem::board(attempt, false, None, Some(next))
     }
 
-    /// The problems without an answer, the button that marks all, and the one that prints the key.
+    /// Builds the exam's finishing page: the unanswered problems, and buttons to grade the exam and to print
+    /// it with its answer key.
     fn end(self, all: usize) -> El {
         let sitting = self.sitting.get_untracked();
         let to_problem = |place| button("", move || self.go(place)).text(&self.label(place));

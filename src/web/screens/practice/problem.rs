@@ -1,4 +1,5 @@
-//! The board on which a problem is solved: caption, picture and buttons. The screen and the lessons share it.
+//! The view in which a practice problem is solved: caption, picture and buttons. The Practice screen and
+//! lessons both use it.
 
 use std::rc::Rc;
 
@@ -17,21 +18,22 @@ use crate::kit::words::say;
 use crate::screens::draw::editor;
 use crate::screens::draw::surface::{Behaviour, Surface, put};
 
-/// Called with each answer that is marked, and whether it is right. An incomplete one is not reported.
+/// A callback that receives each graded answer and whether it is correct. It is not called for incomplete
+/// answers.
 pub(crate) type OnChecked = Rc<dyn Fn(&Answer, bool)>;
 
-/// A problem in a lesson's step.
+/// The configuration of a practice problem that is embedded in a lesson step.
 pub(crate) struct Embedded {
     pub problem: Problem,
-    /// A stored answer, which is shown marked.
+    /// A previously saved answer, if any, which is shown already graded.
     pub answer: Option<Answer>,
-    /// The name under which an unfinished answer is stored, if it is.
+    /// The storage name for the unfinished answer, or `None` to not save it.
     pub name: Option<String>,
     pub offers_key: bool,
     pub on_checked: OnChecked,
 }
 
-/// The board for a lesson's step.
+/// Builds the view of a practice problem for a lesson step.
 pub(crate) fn view(embedded: Embedded) -> El {
     let Embedded { problem, answer, name, offers_key, on_checked } = embedded;
     let attempt = match (answer, name) {
@@ -48,7 +50,7 @@ pub(crate) fn view(embedded: Embedded) -> El {
     board(attempt, offers_key, Some(on_checked), None)
 }
 
-/// A problem with its key, which can only be looked at.
+/// Builds a read-only view of a problem with its solution.
 pub(crate) fn solved(problem: Problem, caption: &str) -> El {
     let says = match problem.key() {
         Answer::Stamps(_) => String::new(),
@@ -63,7 +65,8 @@ pub(crate) fn solved(problem: Problem, caption: &str) -> El {
     el("div").class("problem is-sibling").child(caption.text(" ").text(&says)).child(picture(attempt, &check))
 }
 
-/// `onward` is the last button of the bar. Without `on_checked`, as in an exam, the board marks nothing and gives no hint.
+/// Builds the interactive view of a problem. `onward` is appended to its button bar. If `on_checked` is
+/// `None`, as in an exam, it offers no grading or hints.
 pub(super) fn board(
     attempt: RwSignal<Attempt>,
     offers_key: bool,
@@ -107,7 +110,8 @@ pub(super) fn board(
         attempt.set(Attempt::new(problem.clone()));
         source.set(from_run(&problem.run));
     };
-    // A phone has room for one of the two. Stamps are retyped, and the editor has its own Undo.
+    // A phone has space for only one of Clear and Undo. Timestamps can be retyped, and the editor has its own
+    // Undo.
     let take_back = if matches!(answer, Answer::Stamps(_) | Answer::Run(_)) {
         button("", clear).text(say!("practice.clear"))
     } else {
@@ -135,7 +139,7 @@ fn toggle(attempt: RwSignal<Attempt>, feedback: Feedback) -> El {
         .flag_by("aria-pressed", move || attempt.with(|attempt| attempt.feedback == feedback))
 }
 
-/// The questions of yes or no, if the kind has any.
+/// Builds the buttons for a problem's yes/no questions, or returns `None` if it has none.
 fn questions(attempt: RwSignal<Attempt>, kind: Kind) -> Option<El> {
     let choice = |question: usize, verdict: bool, name: &str| {
         button("", move || attempt.update(|attempt| attempt.judge(question, verdict)))
@@ -184,7 +188,7 @@ fn picture(attempt: RwSignal<Attempt>, check: &Rc<dyn Fn()>) -> El {
         stamps::working(attempt, surface),
         spot(attempt, surface),
     ]);
-    // The frame is as tall as the figure, so that no event hides below its edge.
+    // Make the container as tall as the figure, so that no event is hidden below its edge.
     let (size, own) = (dom::size_of(&frame), frame.clone());
     follow(move || {
         let (width, _) = size.get();
@@ -196,7 +200,7 @@ fn picture(attempt: RwSignal<Attempt>, check: &Rc<dyn Fn()>) -> El {
     frame
 }
 
-/// An invisible element that scrolls a new mistake into sight.
+/// Builds an invisible element that scrolls the location of each new mistake into view.
 fn spot(attempt: RwSignal<Attempt>, surface: Surface) -> El {
     let spot = el("div").class("problem-spot");
     let event = Memo::new(move || {
@@ -216,9 +220,10 @@ fn spot(attempt: RwSignal<Attempt>, surface: Surface) -> El {
     spot
 }
 
-/// The editor, whose source is the answer. Its aids are stamps and cones.
+/// Builds the figure editor in which the learner constructs an answer. `has_aids` enables timestamps and
+/// causal cones.
 fn drawing(attempt: RwSignal<Attempt>, source: RwSignal<String>, property: Property, has_aids: bool) -> El {
-    // Reading the first source again would take the marking off a stored answer.
+    // Skip the initial source, because setting it again would clear the grading of a saved answer.
     let mut known = source.get_untracked();
     follow(move || {
         let now = source.get();

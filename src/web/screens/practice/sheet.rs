@@ -1,4 +1,5 @@
-//! The picture of a history or of Raft's logs, with a button over each part.
+//! The picture for a problem about an operation history or Raft logs, with a button over each selectable
+//! part.
 
 use lightcone_app::practice::Attempt;
 use lightcone_diagram::{Theme, svg};

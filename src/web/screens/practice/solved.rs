@@ -1,4 +1,5 @@
-//! Which problems this browser has solved and how, and which one to offer next.
+//! Records which practice problems were solved in this browser and whether on the first try, and chooses the
+//! next one to offer.
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -12,22 +13,24 @@ use crate::kit::prelude::*;
 use crate::kit::storage;
 use crate::kit::words::say;
 
-/// How many of a kind's latest solved problems have a dot.
+/// Number of progress dots per problem kind, one for each of its most recently solved problems.
 const DOTS: usize = 3;
 
-/// Offered seeds have four digits at most, so that a class can be told one.
+/// Maximum seed of a suggested problem. Four digits are easy to announce to a class.
 const MAX_SEED: u64 = 9_999;
 
-/// How the names of a kind's settings begin: its solved problems, and the first tries.
+/// Prefix of the setting that lists a kind's solved problems. `TRIED` is the prefix for the results of first
+/// attempts.
 const SOLVED: &str = "practised-";
 const TRIED: &str = "tried-";
 
-/// The solved problems of a kind.
+/// The record of solved practice problems of one kind.
 pub struct Solved {
     kind: Kind,
-    /// Each as `SEED/SIZE`, or as the number of its rung.
+    /// The solved problems, each as `SEED/SIZE` or, for construction problems, as a level number.
     entries: Vec<String>,
-    /// Such an entry behind `+` if its first try was right, and behind `-` if not. Earlier releases stored none.
+    /// The results of first attempts: a problem as in `entries`, prefixed with `+` if correct or `-` if not.
+    /// Older releases did not store these.
     tries: Vec<String>,
 }
 
@@ -48,7 +51,8 @@ fn entry(Address { kind, size, seed }: Address) -> String {
     if kind == Kind::Construct { rung(seed).to_string() } else { format!("{seed}/{}", size.id()) }
 }
 
-/// Stores a try. It reads the storage again, to which another tab may have added.
+/// Records an attempt at a problem. It reloads the stored record first, because another tab may have added to
+/// it.
 pub fn record(address: Address, is_right: bool) {
     let (solved, entry) = (Solved::of(address.kind), entry(address));
     let add = |name: &str, mut all: Vec<String>, new: String| {
@@ -66,7 +70,8 @@ pub fn record(address: Address, is_right: bool) {
     }
 }
 
-/// Records the tries of an attempt, and calls `then` when it is solved. Once the key was shown, it cannot be.
+/// Returns a callback that records each graded answer and calls `then` when the problem is solved. After the
+/// solution has been shown, a correct answer no longer counts.
 pub fn watch(address: Address, attempt: RwSignal<Attempt>, then: impl Fn() + 'static) -> OnChecked {
     let has_seen_key = StoredValue::new(false);
     follow(move || {
@@ -84,7 +89,7 @@ pub fn watch(address: Address, attempt: RwSignal<Attempt>, then: impl Fn() + 'st
     })
 }
 
-/// What the dots mean.
+/// Builds the legend for the progress dots.
 pub fn legend() -> El {
     let has_earlier = |kind: Kind| {
         let solved = Solved::of(kind);
@@ -123,12 +128,13 @@ impl Solved {
         self.entries.contains(&rung.to_string())
     }
 
-    /// Whether the first try was right, if that is known.
+    /// Returns whether the first attempt at a problem was correct, or `None` if it was not recorded.
     fn first_try(&self, entry: &str) -> Option<bool> {
         self.tries.iter().find(|tried| tried.get(1..) == Some(entry)).map(|tried| tried.starts_with('+'))
     }
 
-    /// The lowest open rung, or a new problem, which is small until one is solved.
+    /// Returns the problem to suggest next: the lowest unsolved level for construction problems, or else a
+    /// random problem, which is small until one has been solved.
     pub fn offer(&self) -> Address {
         let (size, seed) = match self.kind {
             Kind::Construct => (Size::default(), rungs().find(|&rung| !self.has_rung(rung)).unwrap_or(1)),

@@ -1,4 +1,5 @@
-//! What lies above the stamps of a picture: a field on each cell, and the working of a mistake.
+//! The overlays for timestamp problems: an input field over each cell, and the worked calculation for a
+//! mistake.
 
 use std::rc::Rc;
 
@@ -16,7 +17,7 @@ use crate::screens::draw::surface::{Surface, put};
 
 const MAX_DIGITS: usize = 3;
 
-/// The zero of each script whose keyboards type digits of their own: ASCII, full width, Arabic, Persian, Devanagari,
+/// The code point of the digit zero in each supported script: ASCII, full width, Arabic, Persian, Devanagari,
 /// Bengali, Thai and Burmese. The other nine digits follow it.
 const ZEROS: [u32; 8] = [0x30, 0xff10, 0x660, 0x6f0, 0x966, 0x9e6, 0xe50, 0x1040];
 
@@ -24,14 +25,15 @@ fn ascii_digit(typed: char) -> Option<char> {
     ZEROS.iter().find_map(|zero| char::from_digit(u32::from(typed).checked_sub(*zero)?, 10))
 }
 
-/// The fields of all stamps, in an order in which they can be worked out. They are transparent: the picture draws the numbers.
+/// The input fields for all timestamps, in an order in which they can be computed. They are transparent,
+/// because the diagram draws the numbers.
 #[derive(Clone, Copy)]
 struct Fields {
     attempt: RwSignal<Attempt>,
     inputs: StoredValue<Vec<El>, LocalStorage>,
-    /// How many a stamp has.
+    /// The number of fields per timestamp.
     entries: usize,
-    /// Whether all right numbers have one digit, so that a key fills a field and goes to the next.
+    /// Whether every correct value is a single digit. If so, typing a digit moves to the next field.
     is_one_digit: bool,
 }
 
@@ -45,7 +47,7 @@ pub fn fields(attempt: RwSignal<Attempt>, surface: Surface, check: &Rc<dyn Fn()>
     follow(move || {
         let Some(layout) = surface.layout() else { return };
         for (index, input) in fields.inputs.get_value().iter().enumerate() {
-            // The layout leaves out what is far out of sight.
+            // The layout omits cells that are far off screen.
             let dot = || Rect::around(layout.dot(index / entries), (1.0, 1.0));
             cover(input, layout.cell(index / entries, index % entries).unwrap_or_else(dot));
         }
@@ -104,13 +106,13 @@ impl Fields {
         if !self.is_one_digit || digits.is_empty() || digits.len() != value.chars().count() {
             return self.set(index, digits.parse().ok());
         }
-        // The new digit replaces the old one, on whichever side the caret was.
+        // The new digit replaces the old one, whichever side of it the caret was on.
         let new = if digits.len() > 1 { digits.replacen(&old, "", 1) } else { digits };
         self.set(index, new.parse().ok());
         self.focus(index + 1);
     }
 
-    /// Handles a key, and says whether it has a meaning here.
+    /// Handles a key in the field at `index`. Returns whether it was handled.
     fn press(self, index: usize, key: &str, check: &dyn Fn()) -> bool {
         let previous = index.saturating_sub(1);
         match key {
@@ -135,7 +137,7 @@ pub fn cover(overlay: &El, rect: Rect) {
     dom::set_style(overlay.raw(), "height", &format!("{:.1}px", rect.height));
 }
 
-/// The calculation of a wrong stamp, beside it.
+/// Builds the table, shown beside a wrong timestamp, that explains how to calculate it.
 pub fn working(attempt: RwSignal<Attempt>, surface: Surface) -> El {
     let table = move || {
         let mistake = attempt.with(|attempt| attempt.mistake().cloned())?;
@@ -154,7 +156,7 @@ pub fn working(attempt: RwSignal<Attempt>, surface: Surface) -> El {
             .attr("aria-label", say!("practice.working"))
             .children(mistake.working.iter().map(row));
         cover(&table, rect);
-        // It may cover something that the learner wants to change.
+        // A click dismisses the table, because it may cover something that the learner wants to change.
         Some(table.on("click", move |_: Event| {
             attempt.update(|attempt| attempt.feedback = Feedback::Instruction);
         }))

@@ -1,6 +1,6 @@
-//! Answers that are still being worked on, in the browser's storage.
+//! Saves unfinished answers in browser storage.
 //!
-//! A tab prefers its own copy, so that two tabs on one problem do not take each other's work.
+//! Each tab prefers its own copy, so that two tabs on the same problem do not pick up each other's work.
 
 use lightcone_analysis::practice::Problem;
 use lightcone_app::practice::Attempt;
@@ -9,7 +9,7 @@ use crate::kit::el::follow;
 use crate::kit::prelude::*;
 use crate::kit::storage;
 
-/// The attempt at the problem of this name, as it was left. Each change is stored.
+/// Restores the unfinished answer saved under `name`, if any, and saves every later change.
 pub(super) fn resume(problem: Problem, name: &str) -> RwSignal<Attempt> {
     let (mut attempt, setting) = (Attempt::new(problem), format!("unfinished-{name}"));
     let stored = storage::of_tab(&setting).or_else(|| storage::setting(&setting));

@@ -1,4 +1,5 @@
-//! The bar below a board: undo, hint, the tools with their budgets, the count of moves, and what comes next.
+//! The toolbar below a puzzle board: undo, hint, the fault tools with their remaining uses, the move count,
+//! and the next action.
 
 use std::time::Duration;
 
@@ -14,7 +15,8 @@ use crate::kit::menu::{self, Item};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
-/// Where the focus goes to choose or write a cure: the first of these that exists.
+/// CSS selectors for the control to focus when the learner should choose or write a fix. The first that
+/// matches is used.
 const CURES: [&str; 4] =
     [".is-empty > button", ".game-cure:not(.is-tried) button", ".game-cures button", ".duel-own"];
 const FLASH: Duration = Duration::from_millis(900);
@@ -43,12 +45,13 @@ fn name(game: &Game) -> Option<String> {
     Some(name.to_owned())
 }
 
-/// The one button that leads on. It stays while a run plays, so that it keeps the focus and a second tap does nothing.
+/// Builds the button for the game's next action. It remains during playback, so that it keeps focus and a
+/// second tap does nothing.
 pub(super) fn primary(table: Table, class: &str) -> El {
     leading(table, class, to_cures)
 }
 
-/// The same, where `choose` offers the cures.
+/// Builds the button for the game's next action. It calls `choose` when that action is to pick a fix.
 fn leading(table: Table, class: &str, choose: impl Fn(&Element) + 'static) -> El {
     let (own, name) = (button(class, || {}), table.part(name));
     let at = own.raw().clone();
@@ -108,7 +111,7 @@ pub(super) fn view(table: Table, onward: Option<El>) -> El {
         .child(leading(table, "duel-next", choose))
 }
 
-/// The cures of a puzzle that lists them.
+/// Builds the menu of a puzzle's candidate fixes, or returns `None` if it offers no such list.
 fn cure_menu(table: Table) -> Option<El> {
     let spec = table.read(|game| game.spec().cloned()).filter(|spec| !spec.has_slots())?;
     let own = menu::menu(say!("puzzles.which-cure"));
@@ -120,7 +123,7 @@ fn cure_menu(table: Table) -> Option<El> {
     (!items.is_empty()).then(|| own.children(items))
 }
 
-/// Opens a menu clear of its button, so that a double tap chooses nothing.
+/// Opens a menu above its button, so that a double tap cannot select an item.
 fn open_above(own: &El, opener: &Element) {
     let place = opener.get_bounding_client_rect();
     menu::open(own, 0.0, 0.0);
@@ -130,7 +133,7 @@ fn open_above(own: &El, opener: &Element) {
     }
 }
 
-/// Moves the focus to where a cure is chosen or written, and flashes it, since it may be in sight already.
+/// Focuses the controls for choosing or writing a fix. They also flash, since they may already be visible.
 fn to_cures(from: &Element) {
     let find = |selector: &str| from.closest(".game").ok()??.query_selector(selector).ok()?;
     CURES.into_iter().find_map(find).iter().for_each(dom::focus);

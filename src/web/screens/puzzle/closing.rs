@@ -1,4 +1,5 @@
-//! The card that closes the main path: the bugs found and fixed, each with its picture, its usual name and its lesson.
+//! The summary after the main sequence of puzzles: the bugs found and fixed, each with its picture, its
+//! standard name and its lesson.
 
 use lightcone_app::puzzle::ladder::{END, Ladder};
 use lightcone_app::puzzle::{Puzzle, Round};
@@ -13,7 +14,7 @@ use crate::kit::words::say;
 use crate::shell::host::Host;
 use crate::shell::{address, next};
 
-/// The side of a bug's picture, in pixels.
+/// Side length of a bug's picture, in pixels.
 const PICTURE: f64 = 64.0;
 
 fn is_found(puzzle: &Puzzle) -> bool {

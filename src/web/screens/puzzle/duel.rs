@@ -1,4 +1,5 @@
-//! What stands beside the board once it is won: the rounds, the patch, the slots or cures, and the bug's name.
+//! The panel beside a puzzle board after the bug is found: the rounds, the patch (an incomplete fix), the
+//! controls for assembling or choosing a fix, and the bug's name.
 
 use lightcone_app::puzzle::{CureStatus, Game, GameMsg, Round};
 use lightcone_course::lesson::puzzle::{Cure, PuzzleSpec};
@@ -17,7 +18,7 @@ fn name(round: Round) -> &'static str {
     }
 }
 
-/// A button for each round, if the puzzle has rounds.
+/// Builds a button for each round of the puzzle, or returns `None` unless it has several.
 pub(super) fn rounds(table: Table) -> Option<El> {
     let all = table.read(Game::rounds);
     let round = |round: Round| {
@@ -41,7 +42,8 @@ pub(super) fn rounds(table: Table) -> Option<El> {
     })
 }
 
-/// The text of a round. With `is_folded`, the bug's name waits until it gives nothing away.
+/// Builds the task and explanation for a round. If `is_folded` is set or the puzzle has rounds, the bug's
+/// name stays collapsed until it is no longer a spoiler.
 pub(super) fn text(table: Table, round: Round, is_folded: bool) -> Vec<El> {
     let Some(spec) = table.read(|game| game.spec().cloned()) else { return Vec::new() };
     let has_rounds = !table.read(Game::rounds).is_empty();
@@ -65,7 +67,8 @@ fn bug(spec: &PuzzleSpec, prose: El) -> El {
     el("div").class("game-bug").maybe(name).child(prose.class("game-prose").html(&spec.answer))
 }
 
-/// The bug's name and prose would give the cure away. While slots are still to be filled, only the name unfolds.
+/// Builds a collapsed section with the bug's name and explanation, which would give away the fix. While the
+/// learner is still assembling a fix, expanding it shows only the name.
 pub(super) fn folded(table: Table, spec: &PuzzleSpec) -> El {
     let has_slots = spec.has_slots();
     let prose = el("div")
@@ -76,13 +79,15 @@ pub(super) fn folded(table: Table, spec: &PuzzleSpec) -> El {
         .children([el("summary").text(say!("puzzles.bug-name")), bug(spec, prose)])
 }
 
-/// A lesson's HTML, which is hidden while there is none.
+/// Builds a status paragraph that shows the lesson HTML returned by `html`, and is hidden while there is
+/// none.
 pub(super) fn note(table: Table, class: &str, html: impl Fn(&Game) -> Option<&str> + 'static) -> El {
     let html = table.part(move |game| html(game).unwrap_or_default().to_owned());
     el("p").class(class).attr("role", "status").prop_by("innerHTML", move || html.get())
 }
 
-/// The rule at which an attack pauses, since the list of rules may be out of sight.
+/// Builds a note that quotes the rule at which an attack on the fix has paused, since the list of rules may
+/// be off screen.
 pub(super) fn rule(table: Table, class: &str) -> El {
     note(table, class, |game| {
         let version = game.version().filter(|_| game.is_cure_on_board() && !game.is_defended())?;
@@ -98,7 +103,7 @@ fn patch(table: Table, nth: usize, cure: &Cure) -> El {
 
 fn slots(table: Table, spec: &PuzzleSpec) -> El {
     let mut sentence = el("div").class("duel-sentence").child(el("b").text(say!("rounds.assemble")));
-    // On a phone the button below the slots disappears when it is tapped, and a slot moves to its place.
+    // On a phone, the button below the slots disappears when tapped, and a slot moves under the finger.
     let tried = FirstTap::new();
     for (slot, (before, options)) in spec.slots.slots.iter().enumerate() {
         let option = |(option, words): (usize, &String)| {
@@ -130,13 +135,14 @@ fn slots(table: Table, spec: &PuzzleSpec) -> El {
     ])
 }
 
-/// The words between two slots. They have a line of their own, where a lone comma would look lost.
+/// Builds the text between two blanks of the fix sentence. Leading punctuation is removed, because the text
+/// gets its own line.
 fn words(text: &str) -> Option<El> {
     let text = text.trim_start_matches([',', '.', ' ']);
     (!text.is_empty()).then(|| el("p").text(text))
 }
 
-/// What a cure must do.
+/// Builds the checklist of requirements that a fix must meet.
 pub(super) fn checklist(table: Table) -> El {
     let items = table.part(Game::checklist);
     let item = |(item, has_passed): (String, Option<bool>)| {
@@ -145,7 +151,7 @@ pub(super) fn checklist(table: Table) -> El {
             Some(false) => ("is-missed", say!("rounds.missed")),
             None => ("", say!("rounds.unchecked")),
         };
-        // Beside a failed run, the bare sentence would read as a report on it.
+        // Show the status of a failed item, or the requirement alone would read as a description of the run.
         let shown = if has_passed == Some(false) { "" } else { "visually-hidden" };
         el("li").class(class).child(el("span").class(shown).text(state).text(" ")).text(&item)
     };

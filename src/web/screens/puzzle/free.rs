@@ -1,4 +1,4 @@
-//! Free play: the choice of a run, and its game.
+//! Free play, in which the user picks any run and plays it move by move.
 
 use std::cell::RefCell;
 
@@ -23,19 +23,20 @@ use crate::shell::address;
 use crate::shell::host::Host;
 
 thread_local! {
-    /// The last run of [`open`], as [`run_of`] names it, and the screen that it was opened from.
+    /// The run most recently passed to [`open`], as identified by [`run_of`], and the screen from which it
+    /// was opened.
     static ORIGIN: RefCell<Option<(String, Screen)>> = const { RefCell::new(None) };
 }
 
-/// What an address of free play shows.
+/// The content of the free-play page.
 #[derive(Clone)]
 pub(super) enum Content {
-    /// The choice of a run, with what was wrong with the address.
+    /// The list of runs to choose from, with an error message if the URL was invalid.
     Choice(Option<String>),
     Game(FreePlay),
 }
 
-/// Opens a run on the board, with a way back to the present screen.
+/// Opens a run in free play, remembering the current screen for the back button.
 pub(crate) fn open(host: Host, address: Address) {
     ORIGIN.set(Some((run_of(&address), untrack(|| host.screen()))));
     address::go(&Route::Step(address).to_fragment());
@@ -45,10 +46,13 @@ fn run_of(address: &Address) -> String {
     address.game.split('/').next().unwrap_or_default().to_owned()
 }
 
+/// Loads the free-play page for the encoded `game`.
+///
 /// # Errors
-/// When the interpreter does not load.
+///
+/// Fails if the interpreter cannot load the game's program.
 pub(super) async fn load(game: &str) -> Result<Content, String> {
-    // Only those chunks have all scenes.
+    // Only the session's chunks contain all scenes.
     SplitPoint::Session.load().await;
     if game.is_empty() {
         return Ok(Content::Choice(None));
@@ -137,7 +141,8 @@ fn board(step: Step, play: &FreePlay) -> El {
     game::view(step.host, table, head, &about(&play.run).raw().inner_html(), None)
 }
 
-/// The rules of a listed run, and what can be broken.
+/// Builds the description of a run: its rules if it is a featured run, and otherwise the claims or assertions
+/// that the player can try to violate.
 fn about(run: &RunSpec) -> El {
     let list =
         |lead: &str, items: Vec<El>| [el("p").text(lead), el("ul").class("game-rules").children(items)];
@@ -162,7 +167,7 @@ fn about(run: &RunSpec) -> El {
     text.maybe(goals::listed(run).is_none().then(|| el("p").text(say!("free-play.held"))))
 }
 
-/// A button, and the form that it unfolds.
+/// Builds the form for changing the fault budget, and the button that expands it.
 fn budget(table: Table, play: FreePlay) -> [El; 2] {
     let (is_open, chosen) = (RwSignal::new(false), StoredValue::new(play.budget));
     let field = |name: &str, verb: Verb, set: fn(&mut Budget, Option<u8>)| {

@@ -1,4 +1,5 @@
-//! An exam on paper: the sheet of problems, and from a new page its key. The exam for the room shares its sections.
+//! The printable version of a mock exam: the problem sheet, then the answer key on a new page. The classroom
+//! exam reuses its sections.
 
 use lightcone_analysis::practice::{Answer, Kind, Problem};
 use lightcone_app::practice::credit::Credit;
@@ -13,7 +14,7 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::shell::address;
 
-/// The width at which the pictures are laid out, in pixels.
+/// Width at which printed figures are laid out, in pixels.
 const WIDTH: f64 = 880.0;
 
 pub(super) fn view(desk: Desk) -> El {
@@ -38,7 +39,8 @@ fn sheet(desk: Desk, is_key: bool) -> El {
         .children(desk.problems.get_value().into_iter().enumerate().map(section))
 }
 
-/// A problem with `rule` and the boxes for its answer, or with its key. `notes` stand behind its heading.
+/// Builds the printed section for one problem: either `rule` and blank answer boxes or, if `is_key` is set,
+/// the solution. `notes` are appended to the heading.
 pub fn section(place: usize, problem: &Problem, is_key: bool, rule: Option<&str>, notes: Vec<El>) -> El {
     let (picture, end) = if is_key {
         let key = [with_remark(problem, &problem.key_text())].into_iter().chain(room::accepted(problem));
@@ -55,7 +57,8 @@ pub fn section(place: usize, problem: &Problem, is_key: bool, rule: Option<&str>
         .child(end)
 }
 
-/// A row of boxes for the stamps of each lane, or else the verdicts to tick and a line to write on.
+/// Builds the printed answer area: a row of timestamp boxes per lane, or else tick boxes and a line to write
+/// on.
 fn answer_form(problem: &Problem) -> El {
     let (form, run) = (el("div").class("paper-form"), &problem.run);
     if let Answer::Stamps(stamps) = problem.blank() {
@@ -84,7 +87,8 @@ fn answer_form(problem: &Problem) -> El {
         .child(el("div").class("paper-lines").child(el("div")))
 }
 
-/// The learner's mark and mistake, once the exam is marked.
+/// Builds the note that shows the learner's grade and mistake for a problem. It is empty until the exam is
+/// graded.
 fn own_mark(desk: Desk, place: usize, problem: Problem) -> El {
     el("p").class("paper-note").text_by(move || {
         let marked = desk.sitting.with(|sitting| sitting.is_marked.then(|| sitting.mark(place, &problem)));

@@ -1,4 +1,5 @@
-//! A marked exam: its score, the kinds to repeat, each missed problem on a board on which it can be corrected, and the right ones folded.
+//! The results of a graded exam: the score, the problem kinds to revise, each missed problem ready for
+//! correction, and the correct answers collapsed.
 
 use lightcone_app::practice::credit::Credit;
 use lightcone_app::practice::exam::{Mark, Sitting};
@@ -13,7 +14,7 @@ use crate::kit::words::say;
 use crate::screens::practice::{problem, solved, to_kind};
 use crate::shell::host::Host;
 
-/// A mark in words, or the parts that a partly right answer earns.
+/// Describes a problem's grade, or the number of parts earned if the answer is partly correct.
 pub fn says(mark: Mark, credit: Credit) -> String {
     match mark {
         Mark::Right => say!("exam.right"),
@@ -74,7 +75,7 @@ pub fn view(host: Host, desk: Desk) -> El {
     el("div").class("exam-result").child(score.maybe(below)).children(boards).children(right)
 }
 
-/// A right answer, whose board is made when it is first unfolded.
+/// Builds a collapsed section for a correct answer. Its content is built when it is first expanded.
 fn folded(host: Host, address: Address, summary: El, attempt: Attempt) -> El {
     let was_opened = RwSignal::new(false);
     el("details")
@@ -87,7 +88,8 @@ fn folded(host: Host, address: Address, summary: El, attempt: Attempt) -> El {
         )
 }
 
-/// A problem as it was marked, or with its key if it has no answer. A correction leaves the mark as it is.
+/// Builds the view of a graded problem, showing the solution if it was left blank. Correcting it here does
+/// not change the grade.
 fn marked(host: Host, address: Address, kind: Option<El>, mark: Mark, mut attempt: Attempt) -> El {
     if mark == Mark::Blank {
         attempt.toggle(Feedback::Key);

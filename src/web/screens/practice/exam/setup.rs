@@ -1,4 +1,4 @@
-//! The choice of an exam's kinds and size, and the way back to the last exam.
+//! The mock exam's setup page, for choosing problem kinds and size or returning to the previous exam.
 
 use lightcone_analysis::practice::{Kind, Size};
 use lightcone_app::practice::exam::Exam;
@@ -14,12 +14,12 @@ use crate::kit::words::say;
 use crate::screens::practice::solved::random_seed;
 use crate::shell::address;
 
-/// Goes to a new exam with the kinds and size of this one.
+/// Navigates to a new random exam with the same problem kinds and size as `like`.
 pub fn begin(like: Exam) {
     address::go(&Route::Exam(Exam { seed: random_seed(like.seed), ..like }.path()).to_fragment());
 }
 
-/// The page, below the mistake of an address if there is one.
+/// Builds the exam setup page. `mistake` is the error to show if the URL was invalid.
 pub fn view(mistake: Option<String>) -> El {
     let latest = storage::setting(LATEST).and_then(|path| Exam::parse(&path).ok());
     let offered = || ways::kinds().map(|(kind, _)| kind);
