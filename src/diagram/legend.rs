@@ -1,4 +1,4 @@
-//! The legend: the few lines and bands that no label in the picture explains.
+//! The legend, which covers the few line and band styles that no label in the picture explains.
 
 use lightcone_words::say;
 
@@ -7,11 +7,12 @@ use crate::picture::{ArrowKind, Band, BandKind, Legend, Picture, Sign};
 use crate::shape::{Anchor, Figure, Font, Point, Shape, Style};
 use crate::theme::Tone;
 
-/// The room of an entry's sample, and that between two entries, in pixels.
+/// Width of a legend entry's sample, in pixels. `APART` is the gap between entries.
 const SAMPLE: f64 = 28.0;
 const APART: f64 = 14.0;
 
-/// The entries that a picture needs, in a row from `at`, as far as they fit before `end`.
+/// Lays out the legend entries that a picture needs in a row starting at `at`, stopping when they no longer
+/// fit before `end`.
 pub(crate) fn of(picture: &Picture, has_replies: bool, mut at: Point, end: f64) -> Vec<Legend> {
     let band = |kind, says| (picture.bands.iter().any(|band| band.kind == kind), Sign::Band(kind), says);
     let signs = [
@@ -30,7 +31,7 @@ pub(crate) fn of(picture: &Picture, has_replies: bool, mut at: Point, end: f64) 
     signs.into_iter().filter(|sign| sign.0).map_while(entry).collect()
 }
 
-/// An entry as a figure.
+/// Draws a legend entry: a sample followed by its text.
 pub(crate) fn figure(entry: &Legend) -> Figure {
     let (left, y) = (entry.at.x, entry.at.y - 4.0);
     let mut shapes = match entry.sign {

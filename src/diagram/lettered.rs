@@ -1,7 +1,7 @@
-//! A space-time diagram with large, named events, for drawing by hand and for practice.
+//! A space-time diagram with large, named events, used by the Draw and Practice screens.
 //!
-//! Build a [`Lettered`] from a run or a trace, change its tones and stamps, and lay it out. The [`Layout`] draws it, and says
-//! what is where.
+//! Build a [`Lettered`] from a run or a trace, adjust its colours and timestamps, and lay it out. The
+//! resulting [`Layout`] draws the diagram and provides hit testing.
 
 mod axis;
 mod cones;
@@ -24,123 +24,125 @@ pub use self::monochrome::monochrome;
 pub use self::pointing::{Gesture, Place, Target};
 use crate::theme::Tone;
 
-/// What a diagram shows.
+/// The content of a space-time diagram with named events, before layout.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Lettered {
-    /// Its accessible name.
+    /// The diagram's accessible name.
     pub title: String,
-    /// The lanes' names.
+    /// The name of each lane.
     pub lanes: Vec<String>,
-    /// Sorted by column, with the indices of the run or trace.
+    /// The events, sorted by column. Their indices match those in the source run or trace.
     pub events: Vec<Dot>,
-    /// Those of a run have the indices of its messages.
+    /// The message arrows. In a diagram built from a run, their indices match those of the run's messages.
     pub arrows: Vec<Arrow>,
-    /// The cuts.
+    /// The cuts drawn across the lanes.
     pub cuts: Vec<CutLine>,
-    /// Outages, pauses and named stretches.
+    /// The highlighted intervals on the lanes: outages, pauses and named states.
     pub spans: Vec<Span>,
-    /// The cones of the selected event.
+    /// The causal past and future of the selected event, if there is one.
     pub cones: Option<Cones>,
-    /// Whether the lanes are drawn on: columns have ticks and a fixed width, and free ones follow the last event.
+    /// Whether the diagram shows an editing grid: fixed-width columns with ticks, and empty columns after the
+    /// last event.
     pub has_grid: bool,
 }
 
-/// An event.
+/// An event, drawn as a dot on its lane.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Dot {
-    /// Written inside it if short, else beside it.
+    /// The event's name, drawn inside the dot if it is short and beside it otherwise.
     pub name: String,
-    /// The index of its lane.
+    /// The index of the event's lane.
     pub lane: usize,
-    /// Its column.
+    /// The event's column on the time axis.
     pub at: f64,
-    /// Words beside it.
+    /// The text shown beside the event; may be empty.
     pub label: String,
-    /// Its fill; hollow without one.
+    /// The dot's fill colour, or `None` for a hollow dot.
     pub tone: Option<Tone>,
-    /// The tone of a ring around it.
+    /// The colour of a ring around the dot, or `None` for no ring.
     pub ring: Option<Tone>,
-    /// The cells of its stamp, if it shows one.
+    /// The entries of the event's logical timestamp; empty if none is shown.
     pub stamp: Vec<Cell>,
 }
 
-/// One number of a stamp.
+/// One entry of a displayed logical timestamp.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cell {
-    /// Empty for a box to fill in.
+    /// The entry's text, or an empty string for a blank that the learner fills in.
     pub text: String,
-    /// The tone of its frame and number, for a mistake or the focus.
+    /// The colour of the cell's border and text, used to mark a mistake or the focus. `None` for the default.
     pub tone: Option<Tone>,
 }
 
-/// A position among the lanes. Lane 0.5 is halfway between the first two.
+/// A position in a diagram, measured in lanes and columns. Lane 0.5 is halfway between the first two lanes.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Position {
-    /// The lane.
+    /// The lane index, which may be fractional.
     pub lane: f64,
-    /// The column.
+    /// The column on the time axis, which may be fractional.
     pub at: f64,
 }
 
-/// An end of an arrow.
+/// An endpoint of a message arrow.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum End {
-    /// The event of this index.
+    /// The arrow is attached to the event with this index.
     Event(usize),
-    /// No event: the pointer, a loss, or the outside.
+    /// An endpoint without an event, such as the pointer, the point of a loss, or somewhere outside the
+    /// system.
     Free(Position),
 }
 
-/// A message.
+/// A message, drawn as an arrow.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Arrow {
-    /// Its tail.
+    /// The arrow's tail.
     pub from: End,
-    /// Its head.
+    /// The arrow's head.
     pub to: End,
-    /// May be empty.
+    /// The message's label; may be empty.
     pub label: String,
-    /// Its colour.
+    /// The arrow's colour.
     pub tone: Tone,
-    /// For markers and drafts.
+    /// Whether the arrow is dashed, as for snapshot markers and arrows still being drawn.
     pub is_dashed: bool,
-    /// Whether it is highlighted; on a grid it also shows the handles of its ends.
+    /// Whether the arrow is highlighted. On an editing grid, it then also shows drag handles near its ends.
     pub is_selected: bool,
-    /// The lane that it never reaches, if it ends in a cross.
+    /// For a lost message, the index of the intended receiver's lane. The arrow then ends in a cross.
     pub lost_to: Option<usize>,
 }
 
-/// A cut.
+/// A cut through the diagram, drawn as a line across all lanes.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CutLine {
-    /// May be empty.
+    /// The cut's name; may be empty.
     pub name: String,
-    /// For each lane, how many of its first events are inside.
+    /// For each lane, the number of events before the cut.
     pub counts: Vec<usize>,
-    /// Its colour.
+    /// The colour of the cut's line.
     pub tone: Tone,
-    /// Whether it can be pointed at and dragged.
+    /// Whether the user can point at the cut and drag it.
     pub has_handles: bool,
-    /// The lane and column of a handle that follows the pointer.
+    /// The lane and current column of the handle being dragged, if any.
     pub held: Option<(usize, f64)>,
 }
 
-/// A stretch of a lane.
+/// A highlighted interval on a lane, such as an outage.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Span {
-    /// The index of the lane.
+    /// The index of the interval's lane.
     pub lane: usize,
-    /// Its first and last column.
+    /// The interval's first and last columns.
     pub columns: (f64, f64),
-    /// Whether it goes on to the end of the lane.
+    /// Whether the interval continues to the end of the lane.
     pub is_open: bool,
-    /// May be empty.
+    /// The interval's label; may be empty.
     pub label: String,
-    /// Its colour.
+    /// The interval's colour.
     pub tone: Tone,
 }
 
-/// An event's past and future, by the indices of events. Both include the event.
+/// The causal past and future of an event, as lists of event indices. Both include the event itself.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cones {
     apex: usize,
@@ -149,14 +151,14 @@ pub struct Cones {
 }
 
 impl Cell {
-    /// A plain cell.
+    /// Creates a timestamp cell with the default colour.
     pub fn new(text: impl std::fmt::Display) -> Self {
         Self { text: text.to_string(), tone: None }
     }
 }
 
 impl Arrow {
-    /// A plain arrow.
+    /// Creates a solid, unlabelled arrow.
     pub const fn new(from: End, to: End) -> Self {
         let label = String::new();
         Self { from, to, label, tone: Tone::Accent, is_dashed: false, is_selected: false, lost_to: None }
@@ -164,21 +166,21 @@ impl Arrow {
 }
 
 impl Lettered {
-    /// Gives every event its Lamport stamp.
+    /// Labels every event with its Lamport timestamp.
     pub fn stamp_lamport(&mut self, causality: &Causality) {
         for (id, dot) in (0..).zip(&mut self.events) {
             dot.stamp = vec![Cell::new(causality.lamport(EventId(id)))];
         }
     }
 
-    /// Gives every event its vector.
+    /// Labels every event with its vector timestamp.
     pub fn stamp_vectors(&mut self, causality: &Causality) {
         for (id, dot) in (0..).zip(&mut self.events) {
             dot.stamp = causality.vector(EventId(id)).into_iter().map(Cell::new).collect();
         }
     }
 
-    /// Shows the cones of an event, and colours events and arrows by them.
+    /// Shows the causal past and future of event `apex`, and colours the events and arrows accordingly.
     pub fn select(&mut self, causality: &Causality, apex: usize) {
         let leads =
             |from: usize, to: usize| from == to || causality.before(EventId(from as u32), EventId(to as u32));
@@ -197,22 +199,22 @@ impl Lettered {
         self.cones = Some(Cones { apex, past, future });
     }
 
-    /// The spans in which a lane is down or paused, in order.
+    /// Returns the intervals in which a lane's node is down or paused, in order.
     fn outages(&self, lane: usize) -> impl Iterator<Item = &Span> {
         self.spans.iter().filter(move |span| span.lane == lane && span.tone == Tone::Lost)
     }
 
-    /// The columns of a lane's events.
+    /// Returns the column of each event on a lane.
     pub fn columns(&self, lane: usize) -> Vec<f64> {
         self.events.iter().filter(|dot| dot.lane == lane).map(|dot| dot.at).collect()
     }
 
-    /// How many events of a lane are inside a cut that crosses it at a column.
+    /// Returns the number of a lane's events at or before column `at`, which are those inside a cut there.
     pub fn count_until(&self, lane: usize, at: f64) -> usize {
         self.events.iter().filter(|dot| dot.lane == lane && dot.at <= at).count()
     }
 
-    /// Where an end of an arrow is.
+    /// Returns the lane and column of an arrow's endpoint.
     pub fn position(&self, end: End) -> Position {
         match end {
             End::Event(event) => Position { lane: self.events[event].lane as f64, at: self.events[event].at },
@@ -221,7 +223,7 @@ impl Lettered {
     }
 }
 
-/// The tone of a lane, whose filling marks its name and its own entry in vectors.
+/// Returns a lane's colour, used for its name and for its own entry in vector timestamps.
 pub const fn lane_tone(lane: usize) -> Tone {
     Tone::conversation(lane as u32 + 1)
 }

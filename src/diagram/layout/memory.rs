@@ -1,4 +1,4 @@
-//! Remembers where labels stood, so that they keep their places while a run plays.
+//! Remembers label positions between frames, so that labels do not jump while a run plays.
 
 use super::laid;
 use crate::hit::Hit;
@@ -7,29 +7,31 @@ use crate::source::Source;
 use crate::stage::{Stage, Staging};
 use crate::view::View;
 
-/// Where a label stood, on the screen.
+/// The screen position of a label in the previous picture.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Seat {
     pub owner: Hit,
     pub text: String,
     pub area: Rect,
-    /// The first of the places that it was offered. It moves with that one when the axis does.
+    /// The label's first candidate position. When the axis moves this point, the label moves with it.
     pub origin: Point,
-    /// Where its leader ends.
+    /// The end point of the label's leader line, if it has one.
     pub foot: Option<Point>,
 }
 
-/// The places of the labels in the last picture.
+/// The label positions of the previous picture, used to keep labels stable between frames.
 #[derive(Default)]
 pub struct LabelMemory {
     seats: Vec<Seat>,
     was_moving: bool,
-    /// The size and the instant of the last picture, if it stood still and had kept its labels' places.
+    /// The width, height and time of the previous picture, if the run was stopped and the labels kept their
+    /// positions.
     kept: Option<[f64; 3]>,
 }
 
 impl LabelMemory {
-    /// [`stage`](crate::stage()) after the last picture. When the run stops, labels move only if that makes a cleaner one.
+    /// Lays out a picture like [`stage`](crate::stage()), keeping labels at their previous positions while
+    /// the run plays. When it stops, labels move only if that gives a cleaner picture.
     pub fn stage(
         &mut self,
         source: &Source<'_>,

@@ -1,6 +1,7 @@
-//! Messages between lanes: arrived, under way, waiting at the door, and those whose other end is not shown.
+//! Lays out the message arrows: delivered, in flight, waiting at the receiver, or with one end hidden.
 //!
-//! Losses are drawn by an overlay of their own and never thinned out. Must not know why anything was delayed.
+//! Lost messages are drawn by a separate overlay and are never sampled. Must not depend on why a message was
+//! delayed.
 
 use lightcone_analysis::Relation;
 use lightcone_engine::base::{EventId, MessageId, Sort};
@@ -17,20 +18,21 @@ use crate::theme::Tone;
 use crate::view::{Axis, Selection};
 use crate::words;
 
-/// So many messages are looked at to choose those that are drawn.
+/// Maximum number of messages inspected when choosing which ones to draw.
 const MAX_CANDIDATES: usize = 4_096;
-/// Messages with one end out of the picture are drawn if they are not more than this.
+/// Maximum number of messages with one hidden end that are drawn as short stubs. If there are more, the stubs
+/// are omitted.
 const MAX_STUBS: usize = 60;
-/// So many messages under way are drawn even if they were not chosen.
+/// Maximum number of in-flight messages that are drawn even though sampling skipped them.
 const MAX_FLIGHTS: usize = 100;
-/// How far an arrow's ends keep from the marks of its events, in pixels.
+/// Distance between an arrow's tip and the centre of its receive marker, in pixels.
 const KEEP: f64 = 8.0;
-/// How long the rest of an arrow is whose other end is not shown, in pixels.
+/// Maximum length of the stub arrow for a message whose other end is hidden, in pixels.
 const STUB: f64 = 64.0;
-/// How far an arrow from or to somewhere without a lane reaches along the lanes and across them, in pixels.
+/// Extent of an arrow to or from outside the system, in pixels along (`x`) and across (`y`) the lanes.
 const OUTSIDE: Point = Point { x: 24.0, y: 44.0 };
 
-/// A copy of a message and its ends before they are cut to the picture.
+/// One copy of a message with its arrow's endpoints, before clipping to the picture.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Course {
     pub(crate) message: MessageId,
@@ -48,7 +50,7 @@ impl Sheet<'_> {
         let (index, trace) = (self.source.index, self.source.trace);
         let mut window = self.frame.window;
         if self.frame.axis == Axis::TrueTime {
-            // What was recorded behind the present is no part of this picture.
+            // Anything recorded after the current time is not part of this picture.
             window.to = window.to.min(trace.now().0 as f64);
         }
         let all = index.count_messages(trace, window);
@@ -66,7 +68,7 @@ impl Sheet<'_> {
         }
         let fine = whole.len().div_ceil(MAX_ARROWS).next_power_of_two();
         let looked_at = whole.len() + half.len();
-        // Where every lane is in sight every message is, looked at or not.
+        // If every lane is visible, so is every message, and the count is exact despite sampling.
         let is_every = self.is_outside() && self.rows.len() == trace.nodes();
         let counts = &mut self.picture.counts;
         (counts.messages, counts.is_about) = match coarse {
@@ -75,7 +77,7 @@ impl Sheet<'_> {
             _ => (looked_at * coarse, true),
         };
         counts.one_of = coarse * fine;
-        // Scattered, so that a rhythm in the messages is not seen always or never.
+        // Sample pseudo-randomly, to avoid aliasing with periodic messages.
         let is_picked = |message: &MessageId| {
             let scattered = message.0.wrapping_mul(0x9e37_79b9);
             fine == 1 || scattered >> (32 - fine.trailing_zeros()) == 0
@@ -92,7 +94,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// Whether both ends of a message have a lane here or only one; `None` where nothing of it can be seen.
+    /// Returns `Some(true)` if both ends of a message have a lane, `Some(false)` if only one has, and `None`
+    /// if no part of the message is visible.
     fn ends_in_sight(&self, message: MessageId) -> Option<bool> {
         let trace = self.source.trace;
         let knows = |event: Option<EventId>| event.is_some_and(|event| self.sees(event));
@@ -107,7 +110,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// What is selected or lit is drawn, however many there are.
+    /// Returns the selected, highlighted and in-flight messages that should be drawn in addition to the
+    /// sample `drawn`.
     fn chosen_messages(&self, rest: &[MessageId], drawn: &[MessageId]) -> Vec<MessageId> {
         let trace = self.source.trace;
         let of = |event: Option<EventId>| {
@@ -126,7 +130,7 @@ impl Sheet<'_> {
         chosen.order();
         chosen.dedup();
         chosen.retain(|message| !drawn.contains(message));
-        // What is under way is what can be acted upon.
+        // Include in-flight messages, because the user can act on them.
         let is_under_way = |message: &&MessageId| {
             !self.source.copies_in_flight(**message).is_empty() && !chosen.contains(*message)
         };
@@ -153,7 +157,7 @@ impl Sheet<'_> {
         }
         let Some(sent) = sent else { return };
         if self.y(trace.receiver(message)).is_none() || trace.is_with_outside(sent) {
-            // To a hidden lane all messages look alike, whatever became of them.
+            // All messages to a hidden lane look the same, whatever their outcome.
             if !has_end {
                 self.lay_leaving(message, sent);
             }
@@ -168,7 +172,7 @@ impl Sheet<'_> {
         }
     }
 
-    /// The arrow that ends in a receive, however many messages there are.
+    /// Lays out the arrow that ends at the event `received`, even if messages are being sampled.
     pub(crate) fn lay_arrival_at(&mut self, received: EventId) {
         let trace = self.source.trace;
         if let Some(message) = trace.message(received) {
@@ -182,7 +186,8 @@ impl Sheet<'_> {
         let copy = trace.received_copy(received);
         let to = self.point(received);
         let from = sent.and_then(|event| self.point(event));
-        // A log need not hold whoever sent it; in a run somebody must have.
+        // An imported log may omit the send event, but in a simulated run a missing send means a forged
+        // message.
         let is_forged = trace.sent(message).is_none() && !trace.is_of_log();
         let is_corrupted =
             trace.received_payload(received).is_some_and(|bytes| bytes != trace.payload(message));
@@ -212,7 +217,7 @@ impl Sheet<'_> {
         }
     }
 
-    /// An arrow that only sets out.
+    /// Lays out a short outgoing arrow for a message whose destination is not shown.
     fn lay_leaving(&mut self, message: MessageId, sent: EventId) {
         let Some(from) = self.point(sent) else { return };
         let (to, kind) = match self.source.trace.is_with_outside(sent) {
@@ -222,24 +227,26 @@ impl Sheet<'_> {
         self.lay_course(Course { message, copy: 0, kind, sent: Some(sent), received: None, from, to });
     }
 
-    /// A point off a lane, on the side on which another node's lane is or would be.
+    /// Returns the free end of a stub arrow, on the side of the lane where the lane of `other` is or would
+    /// be.
     fn away(&self, other: lightcone_engine::base::NodeId, from: Point, by: f64) -> Point {
         let is_above = match self.y(other) {
             Some(y) => y < from.y,
             None => (other.index() as f64) < self.rows.iter().filter(|row| row.y < from.y).count() as f64,
         };
-        // Through a node's eyes they are all that there is to see.
+        // In a node's point of view, stubs are all that can be seen, so make them longer.
         let down = (self.frame.gap * 0.4).min(if self.is_outside() { STUB / 3.0 } else { STUB });
         Point::new(from.x + by / STUB * down * 0.35, from.y + if is_above { -down } else { down })
     }
 
-    /// Where an arrow begins or ends that no lane sent or receives: before or behind its event, and below the last lane
-    /// or above one of the others.
+    /// Returns the free end of an arrow to or from outside the system. It is before or after the event
+    /// according to `side`, and below the last lane or above any other.
     fn outside(&self, event: EventId, at: Point, side: f64) -> Point {
         let node = self.source.trace.node(event);
         let is_last = self.rows.len() > 1 && self.rows.last().is_some_and(|row| row.node == node);
         let across = OUTSIDE.y.min(self.frame.gap * 0.45);
-        // The names of lanes stand before them where time runs down, and the legend below them where it runs to the right.
+        // Avoid the lane names at the top of a vertical diagram, and the legend at the bottom of a horizontal
+        // one.
         let (along, below) =
             if self.frame.is_vertical { (8.0, across) } else { (OUTSIDE.x, across.min(38.0)) };
         Point::new(at.x + side * along, at.y + if is_last { below } else { -across })
@@ -253,7 +260,7 @@ impl Sheet<'_> {
         let lost = lost_at(trace, packet, self.view.present(trace.now()));
         let now = lost.unwrap_or_else(|| self.view.present(trace.now()));
         let whole = trace.now().since(trace.at(sent)).0 as f64 + packet.remaining.0 as f64;
-        // Hops that are still to come are not known here, but there is one at least.
+        // The remaining hops are unknown here, but before the last hop there is at least one more.
         let ahead = if packet.is_last_hop { 1.0 } else { 0.7 };
         let (x, gone) = match self.frame.axis {
             Axis::TrueTime => {
@@ -264,7 +271,7 @@ impl Sheet<'_> {
                 (from.x + 24.0, now.since(trace.at(sent)).0 as f64 / whole.max(1.0))
             }
         };
-        // Its chip stands clear of the send from the start.
+        // Use a minimum length, so that the chip is clear of the send event from the start.
         let least = (26.0 / (y - from.y).abs()).min(0.3);
         let (kind, share) = match (lost, packet.held_by) {
             (Some(_), _) => (ArrowKind::Lost, 1.0 - least),
@@ -288,7 +295,7 @@ impl Sheet<'_> {
         self.lay_course(Course { message, copy: 0, kind, sent: Some(sent), received: None, from, to });
     }
 
-    /// Cuts an arrow to the picture and adds it, if anything is left.
+    /// Clips an arrow to the picture, and adds it if any part is visible.
     pub(crate) fn lay_course(&mut self, course: Course) {
         let is_complete = course.sent.is_some() && course.received.is_some();
         let is_to_itself = is_complete && course.from.y == course.to.y;
@@ -298,7 +305,7 @@ impl Sheet<'_> {
         let (mut from, mut to) = (course.from, course.to);
         if let (true, Some(first), Some(last)) = (self.staging.is_strip, self.rows.first(), self.rows.last())
         {
-            // A strip has hardly any margin for what leaves its outer lanes.
+            // A strip has almost no margin for arrows that leave its outer lanes.
             let (top, bottom) = (first.y.min(8.0), last.y.max(self.frame.height - 8.0));
             (from.y, to.y) = (from.y.min(bottom).max(top), to.y.min(bottom).max(top));
         }
@@ -317,7 +324,7 @@ impl Sheet<'_> {
             to = to.toward(from, (end / length).min(0.45));
             from = from.toward(to, (start / length).min(0.45));
         }
-        // What comes from beyond the lanes may begin beyond their ends, as long as its event is in sight.
+        // An arrow to or from outside may extend past the lanes' ends, provided that its event is visible.
         let event = if course.received.is_some() { course.to } else { course.from };
         let is_whole = course.kind == ArrowKind::Outside && self.cut(event, event).is_some();
         let cut = if is_whole { Some((from, to, true)) } else { self.cut(from, to) };
@@ -361,7 +368,8 @@ impl Sheet<'_> {
         });
     }
 
-    /// Red for what was tampered with; else that of the cone in which it lies, or without cones that of its conversation.
+    /// Returns an arrow's colour: red for a forged or corrupted message, else the colour of its causal cone,
+    /// or of its conversation if no event is selected.
     fn tone_of(&self, course: &Course) -> Tone {
         let of = |event: Option<EventId>| event.and_then(|event| self.relation(event));
         match (of(course.sent), of(course.received)) {
@@ -373,13 +381,13 @@ impl Sheet<'_> {
         }
     }
 
-    /// The tone of a message: by what it carries, by its label's number, or else by the node that asked.
+    /// Returns a message's colour, chosen by its content, its label's number, or else the requesting node.
     pub(crate) fn conversation(&self, message: MessageId) -> Tone {
         let is_attack = self.staging.engine.is_some_and(|engine| words::is_of_attacker(engine, message));
         chip::tone(self.source.trace, message, self.items.get(&message), is_attack)
     }
 
-    /// What became of a copy, in words.
+    /// Describes the outcome of a message copy, such as received or lost.
     fn became(&self, course: &Course) -> String {
         let trace = self.source.trace;
         let copy = if course.copy > 0 {
@@ -417,7 +425,8 @@ impl Sheet<'_> {
         format!("{copy}{rest}")
     }
 
-    /// The part of a line that is inside the picture, and whether its end is (Liang and Barsky 1984).
+    /// Clips a line segment to the picture (Liang and Barsky 1984). Returns the visible segment and whether
+    /// it includes the original end point.
     fn cut(&self, from: Point, to: Point) -> Option<(Point, Point, bool)> {
         let frame = &self.frame;
         let (low, high) = (

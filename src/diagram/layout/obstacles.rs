@@ -1,4 +1,5 @@
-//! Tells the placer of the arrows and lanes, and of the places that labels had in the last picture.
+//! Registers obstacles with the label placer: arrows, lanes, and the positions that labels had in the
+//! previous picture.
 
 use super::Sheet;
 use crate::hit::Hit;
@@ -6,23 +7,26 @@ use crate::picture::ArrowKind;
 use crate::place::{FLAW, Obstacle};
 use crate::shape::{Point, Rect, Shape};
 
-/// Among more arrows than this no label finds a place off the others, and the search would slow a large log. In a lesson,
-/// whose labels are few, the second number holds.
+/// Maximum number of arrows that labels try to avoid, as `(default, in a lesson)`. Lessons have few labels
+/// and so allow more.
+///
+/// Among more arrows, labels would find no clear position, and the search would slow down large logs.
 const MAX_ARROWS: (usize, usize) = (48, 200);
-/// The length of an arrowhead at most, in pixels.
+/// Maximum length of an arrowhead, in pixels.
 const HEAD: f64 = 12.0;
-/// What it costs to cover a hairline, a lane, and a fuse.
+/// Penalty for a label that covers a dimmed arrow. `LANE` and `FUSE` are the penalties for a lane and a
+/// timeout indicator.
 const HAIRLINE: f64 = 1.0;
 const LANE: f64 = 6.0;
 const FUSE: f64 = 25.0;
 
 impl Sheet<'_> {
-    /// Whether labels keep off the arrows.
+    /// Returns whether there are few enough arrows for labels to avoid them.
     pub(crate) fn minds_arrows(&self) -> bool {
         self.picture.arrows.len() <= if self.is_sparse() { MAX_ARROWS.1 } else { MAX_ARROWS.0 }
     }
 
-    /// The arrows must be laid.
+    /// Registers the obstacles that labels should avoid. Must be called after the arrows are laid out.
     pub(super) fn add_obstacles(&mut self) {
         let (frame, minds_arrows) = (self.frame, self.minds_arrows());
         for arrow in &self.picture.arrows {

@@ -1,7 +1,8 @@
-//! Which events an observer knows of, and how each stands to the selected one.
+//! Determines which events an observer knows about, and the causal relation of each to the selected event.
 //!
-//! On a lane the past of an event is a first stretch and its future a last one, so that both are one number a
-//! lane (Mattern 1989, "Virtual time and global states of distributed systems"). Must not know where lanes are.
+//! On each lane, an event's past is a prefix and its future is a suffix, so each needs only one number per
+//! lane (Mattern 1989, "Virtual time and global states of distributed systems"). Must not depend on the
+//! lanes' positions.
 
 use lightcone_analysis::{Cone, Relation};
 use lightcone_engine::base::{EventId, NodeId};
@@ -11,7 +12,8 @@ use crate::source::Source;
 use crate::theme::Tone;
 use crate::view::{Sight, ViewAs};
 
-/// The tone of a mark by how its event stands to the selected one, if one is.
+/// Returns the colour of an event marker, given its causal relation to the selected event (`None` if nothing
+/// is selected).
 pub(super) const fn tone(relation: Option<Relation>) -> Tone {
     match relation {
         None | Some(Relation::Concurrent) => Tone::Concurrent,
@@ -21,7 +23,7 @@ pub(super) const fn tone(relation: Option<Relation>) -> Tone {
     }
 }
 
-/// The past and the future of the selected event.
+/// The causal past and future of the selected event.
 #[derive(Clone, Debug)]
 pub(crate) struct Reach {
     event: EventId,
@@ -34,13 +36,14 @@ impl Reach {
         Self { event, past: source.causality.past(event), future: source.causality.future(event) }
     }
 
-    /// How many of a lane's first events are in the past or the event itself.
+    /// Returns the number of a node's events that happened before the selected event, including that event
+    /// itself.
     pub(crate) fn past(&self, trace: &Trace, node: NodeId) -> usize {
         let before = self.past.lane(node).end.saturating_sub(1) as usize;
         before + usize::from(trace.node(self.event) == node)
     }
 
-    /// The place of a lane's first event that is in the future or the event itself, if there is one.
+    /// Returns the index of a node's first event that is the selected event or in its causal future, if any.
     pub(crate) fn future(&self, trace: &Trace, node: NodeId) -> Option<usize> {
         if trace.node(self.event) == node {
             return Some(trace.own_count(self.event) as usize - 1);
@@ -49,7 +52,7 @@ impl Reach {
         (!after.is_empty()).then(|| after.start as usize - 1)
     }
 
-    /// How an event stands to the selected one.
+    /// Returns the causal relation of `event` to the selected event.
     pub(super) fn relation(&self, trace: &Trace, event: EventId) -> Relation {
         if event == self.event {
             Relation::Same
@@ -62,7 +65,8 @@ impl Reach {
         }
     }
 
-    /// How many of the events that whoever looks knows of are in the past, in the future and concurrent.
+    /// Counts the events known to the observer that are before, after and concurrent with the selected event,
+    /// in that order.
     pub(super) fn counts(&self, sight: &Sightline) -> (usize, usize, usize) {
         let count = |cone: &Cone| -> usize {
             let known = cone.lanes().iter().zip(&sight.limits);
@@ -75,7 +79,7 @@ impl Reach {
     }
 }
 
-/// Which events an observer knows of: on each lane a first stretch.
+/// The events that an observer knows about, stored as a prefix length for each lane.
 #[derive(Clone, Debug)]
 pub(crate) struct Sightline {
     limits: Vec<usize>,

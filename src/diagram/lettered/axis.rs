@@ -1,18 +1,20 @@
-//! From columns to pixels along the lanes, and back.
+//! Converts between columns and pixel positions along the lanes.
 
 use super::Lettered;
 
-/// Columns of equal width, stretched wherever two events of a lane would be too near.
+/// A mapping between columns and pixels. Columns have equal width, except where two events on a lane would be
+/// too close.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Axis {
-    /// Pixels for each column.
+    /// The normal width of a column, in pixels.
     pitch: f64,
-    /// Pairs of a column and its pixel, rising in both. The first is column 0.
+    /// The control points as `[column, pixel]` pairs, increasing in both. The first is column 0.
     knots: Vec<[f64; 2]>,
 }
 
 impl Axis {
-    /// Column 0 is at pixel `start`, and a lane's events are at least `spacing` pixels apart.
+    /// Creates an axis with column 0 at pixel `start`, on which the events of each lane are at least
+    /// `spacing` pixels apart.
     pub(super) fn new(figure: &Lettered, start: f64, pitch: f64, spacing: f64) -> Self {
         let mut knots = vec![[0.0, start]];
         let mut free_from = vec![start; figure.lanes.len()];
@@ -36,7 +38,8 @@ impl Axis {
         self.convert(pixel, 1, 1.0 / self.pitch)
     }
 
-    /// Interpolates from one coordinate of the knots to the other. Beyond them the slope is `outer`.
+    /// Converts a column to a pixel (`from` = 0) or the reverse (`from` = 1) by linear interpolation. Outside
+    /// the control points, the slope is `outer`.
     fn convert(&self, value: f64, from: usize, outer: f64) -> f64 {
         let next = self.knots.partition_point(|knot| knot[from] <= value);
         let Some(knot) = self.knots.get(next.saturating_sub(1)) else { return 0.0 };

@@ -1,17 +1,17 @@
-//! The past and the future of the selected event, as areas that keep clear of the concurrent events.
+//! Draws the causal past and future of the selected event as shaded areas that avoid the concurrent events.
 
 use super::draw::END;
 use super::{Layout, Lettered};
 use crate::shape::{Figure, Point};
 use crate::theme::Tone;
 
-/// How far a cone stays from the rim of a concurrent event, in pixels.
+/// Distance between a causal cone and the edge of a concurrent event's dot, in pixels.
 const MARGIN: f64 = 14.0;
-/// How far a cone reaches beside a lane at its wide end, as a share of the lanes' distance.
+/// Distance that a cone's wide end extends beyond its outer lanes, as a fraction of the lane spacing.
 const FLARE: f64 = 0.5;
 
 impl Lettered {
-    /// Whether an event is concurrent with the selected one.
+    /// Returns whether an event is concurrent with the selected event.
     pub(super) fn is_concurrent(&self, event: usize) -> bool {
         self.cones.as_ref().is_some_and(|cones| {
             [&cones.past, &cones.future].iter().all(|it| it.binary_search(&event).is_err())
@@ -41,7 +41,8 @@ impl Layout {
             .collect()
     }
 
-    /// Joins the depths of neighbouring lanes. Close to a lane, it goes no deeper than that lane's limit.
+    /// Returns the polygon that joins a cone's extent on each lane. Near a lane, it stays within that lane's
+    /// entry in `limits`, to avoid concurrent events.
     fn outline(&self, depths: &[Point], limits: &[f64]) -> Vec<Point> {
         let (gap, close) = (self.lanes.gap, self.radius + MARGIN);
         let mut corners = Vec::new();

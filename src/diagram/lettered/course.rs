@@ -1,16 +1,16 @@
-//! The course of an arrow, which bends around an event that it would seem to reach.
+//! Computes an arrow's path, which bends around any unrelated event that it would appear to touch.
 
 use super::pointing::distance_to_path;
 use super::{Arrow, End, Layout};
 use crate::shape::Point;
 
-/// An arrow bends if it would pass closer than this to the rim of an event, in pixels.
+/// Distance in pixels from an event's dot below which a passing arrow bends around it.
 const MIN_GAP: f64 = 3.0;
-/// How far from that rim the bend may lie, in pixels, the best first.
+/// Candidate signed distances between an arrow's bend and the edge of the avoided dot, in pixels, best first.
 const DETOURS: [f64; 4] = [14.0, -14.0, 28.0, -28.0];
 
 impl Layout {
-    /// An arrow's tail, bend and head. The bend of a straight arrow is its middle.
+    /// Returns an arrow's tail, bend and head points. For a straight arrow, the bend is its midpoint.
     pub fn course(&self, arrow: &Arrow) -> [Point; 3] {
         let [from, to] = [arrow.from, arrow.to].map(|end| self.figure.position(end));
         let (tail, head) = (self.point(from), self.point(to));
@@ -29,13 +29,14 @@ impl Layout {
         self.detour(plain, &passed).map_or(plain, |bend| [tail, bend, head])
     }
 
-    /// Whether an arrow between two lanes is bent.
+    /// Returns whether an arrow between two different lanes is bent.
     pub(super) fn has_detour(&self, arrow: &Arrow, [tail, bend, head]: [Point; 3]) -> bool {
         let [from, to] = [arrow.from, arrow.to].map(|end| self.figure.position(end).lane);
         from != to && bend != tail.toward(head, 0.5)
     }
 
-    /// The bend that avoids the events, if the plain course touches one and a bend does better.
+    /// Returns a bend point that avoids the events in `passed`, if the straight path touches one and bending
+    /// improves the clearance.
     fn detour(&self, plain @ [tail, _, head]: [Point; 3], passed: &[usize]) -> Option<Point> {
         let gap = |course: [Point; 3], event: usize| {
             distance_to_path(self.dot(event), &course) - self.reach(End::Event(event))
@@ -47,7 +48,7 @@ impl Layout {
             for detour in DETOURS {
                 let away = detour + self.reach(End::Event(event)).copysign(detour);
                 let bend = self.lanes.turn(self.dot(event).moved(-way.y * away, way.x * away));
-                // No part of an arrow may point into the past.
+                // No part of an arrow may point backwards in time.
                 let bend = self.lanes.at(bend.x.max(first).min(last), bend.y);
                 let gap = least_gap([tail, bend, head]);
                 if gap > best.1 {

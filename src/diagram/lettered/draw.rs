@@ -1,4 +1,4 @@
-//! The shapes of a diagram that is laid out.
+//! Converts a laid-out event diagram to shapes.
 
 use lightcone_words::say;
 
@@ -9,13 +9,13 @@ use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::{self, centred, written};
 use crate::theme::{Colour, Tone};
 
-/// The lanes end so many pixels before the diagram does.
+/// Margin between the end of the lanes and the edge of the diagram, in pixels.
 pub(super) const END: f64 = 12.0;
 /// The length of an arrow's head, in pixels.
 pub(super) const HEAD: f64 = 15.0;
 
 impl Layout {
-    /// The drawing.
+    /// Draws the diagram.
     pub fn draw(&self) -> Drawing {
         let figure = &self.figure;
         let lanes = || 0..figure.lanes.len();
@@ -39,7 +39,8 @@ impl Layout {
         Drawing { layers, ..self.lanes.drawing(self.length, title) }
     }
 
-    /// The drawing for a file. All stands where it does on screen, without ticks, handles and the free columns at the end.
+    /// Draws the diagram for export. Positions match those on screen, but grid ticks, drag handles and
+    /// trailing empty columns are omitted.
     pub fn draw_still(mut self) -> Drawing {
         let along = |point: Point| self.lanes.turn(point).x;
         let boxes = self.boxes().map(|rect| along(Point::new(rect.right(), rect.bottom())) + CLEARANCE);
@@ -49,7 +50,8 @@ impl Layout {
         self.draw()
     }
 
-    /// A lane is dotted while it is down, which also shows in black and white.
+    /// Draws a lane. The line is dotted while the node is down, so that outages are also visible in black and
+    /// white.
     fn lane(&self, lane: usize) -> Figure {
         let (mut from, end) = (self.start, self.length - END);
         let mut figure = self.lanes.axis(lane, (from, end));
@@ -80,7 +82,7 @@ impl Layout {
         Figure { shapes, ..Figure::new("lane-name", "", tone) }
     }
 
-    /// Where a span begins and ends, along.
+    /// Returns the start and end of a span along the time axis, in pixels.
     fn extent(&self, span: &Span) -> (f64, f64) {
         let end = if span.is_open { self.length - END } else { self.axis.pixel(span.columns.1) };
         (self.axis.pixel(span.columns.0), end)
@@ -113,7 +115,7 @@ impl Layout {
         figure.named(self.figure.describe(Target::Event(event)), None)
     }
 
-    /// The lines that tell whose a stamp is, or a label that stands aside.
+    /// Draws the leader lines that connect timestamps and displaced labels to what they describe.
     fn ties(&self) -> Vec<Figure> {
         let tie = |at: Point, rect: Rect, style: Style| {
             Figure::new("tie", "", Tone::Dim).with(Shape::Line(at, rect.nearest(at)), style)
@@ -166,7 +168,7 @@ impl Layout {
         figure
     }
 
-    /// A cut's line, which crosses each lane at a right angle.
+    /// Returns the polyline of a cut, which crosses each lane at a right angle.
     pub(super) fn cut_path(&self, cut: &CutLine) -> Vec<Point> {
         let crossings = self.crossings(cut);
         let stub = |(lane, crossing): (usize, &Point)| {

@@ -1,7 +1,7 @@
-//! Places stamps, labels and handles, so that none covers another, an event or an arrowhead.
+//! Positions timestamps, labels and drag handles so that none covers another, an event or an arrowhead.
 //!
-//! Each takes the one of its usual boxes that fewest lines cross. If none is free, a stamp or label takes the nearest free box,
-//! and a line ties it to its anchor.
+//! Each takes the free standard position that the fewest lines cross. If none is free, a timestamp or label
+//! takes the nearest free position and gets a leader line to its anchor.
 
 use super::draw::HEAD;
 use super::layout::{CLEARANCE, HANDLE, Layout};
@@ -11,14 +11,14 @@ use crate::lanes::before_end;
 use crate::shape::{Font, Point, Rect};
 use crate::theme::Tone;
 
-/// Words with their box.
+/// A label with its style and bounding box.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Label {
     pub(super) text: String,
     pub(super) font: Font,
     pub(super) tone: Tone,
     pub(super) rect: Rect,
-    /// What it belongs to, if it had to stand aside.
+    /// The end point of the label's leader line, if the label had to be moved away from what it describes.
     pub(super) anchor: Option<Point>,
 }
 
@@ -28,7 +28,8 @@ impl Layout {
         let around = |middle: Point| Rect::around(middle, (2.0 * self.radius, 2.0 * self.radius));
         let mut obstacles =
             Obstacles { size: self.size(), is_vertical: self.is_vertical, ..Obstacles::default() };
-        // A draft moves with the pointer, and would chase the stamps around.
+        // Ignore an arrow that is still being drawn: it follows the pointer, and would push the timestamps
+        // around.
         let is_draft = |arrow: &Arrow| arrow.is_dashed && matches!(arrow.to, End::Free(_));
         let mut legs = Vec::new();
         for (arrow, course @ [tail, bend, head]) in self.drawn_arrows().filter(|(arrow, _)| !is_draft(arrow))
@@ -47,11 +48,12 @@ impl Layout {
             obstacles.lines.extend(self.cut_path(cut).windows(2).map(|pair| (pair[0], pair[1])));
         }
         self.place_stamps(&events, &mut obstacles);
-        // Elsewhere a stamp may be a field to type in, which keeps its size.
+        // Without a grid, a timestamp may be an input field, which must keep its size.
         if self.figure.has_grid {
             self.uncover_arrows(&legs, &mut obstacles);
         }
-        // An event's words on an arrow would read as that arrow's label, so a lane counts half as much.
+        // An event's label on an arrow would be read as the arrow's label, so count arrows twice and lanes
+        // once.
         obstacles.lines.extend_from_within(..);
         let lane = |lane: usize| (self.lanes.on(lane, 0.0), self.lanes.on(lane, self.length));
         obstacles.lines.extend((0..self.lanes.count).map(lane));
@@ -60,13 +62,13 @@ impl Layout {
         self.length = if self.is_vertical { obstacles.size.1 } else { obstacles.size.0 };
     }
 
-    /// The box of an arrow's head or cross.
+    /// Returns the bounding box of an arrow's head, or of its cross if the message is lost.
     fn arrowhead(&self, arrow: &Arrow, course @ [_, middle, end]: [Point; 3]) -> Rect {
         if arrow.lost_to.is_some() {
             return Rect::around(end, (22.0, 22.0));
         }
         let (tip, back) = (before_end(course, self.reach(arrow.to) + 1.0), end.direction(middle));
-        // On one axis: where the box begins, and its extent.
+        // Computes the box's start and size in one dimension.
         let stretch = |tip: f64, back: f64, wing: f64| {
             let (base, wing) = (tip + HEAD * back, 0.45 * HEAD * wing.abs());
             (tip.min(base - wing), tip.max(base + wing) - tip.min(base - wing))
@@ -75,7 +77,7 @@ impl Layout {
         Rect::new(x, y, width, height)
     }
 
-    /// A handle is shorter where an arrow ends beside its lane.
+    /// Positions the drag handles of the cuts. A handle is shortened if an arrow ends next to it.
     fn cut_handles(&self, obstacles: &mut Obstacles) -> Vec<(Rect, Tone)> {
         let (mut handles, mut resting) = (Vec::new(), Vec::new());
         for cut in self.figure.cuts.iter().filter(|cut| cut.has_handles) {
@@ -93,7 +95,10 @@ impl Layout {
         handles
     }
 
-    /// They come last, so that selecting moves nothing. An end without room for one can be dragged all the same.
+    /// Positions the drag handles of the selected arrows. They are placed last, so that selecting an arrow
+    /// moves nothing.
+    ///
+    /// An end with no space for a handle can still be dragged.
     fn arrow_handles(&self, obstacles: &Obstacles) -> Vec<(Point, Tone)> {
         let mut handles = Vec::new();
         for arrow in self.figure.arrows.iter().filter(|arrow| arrow.is_selected && self.figure.has_grid) {
@@ -109,7 +114,8 @@ impl Layout {
         handles
     }
 
-    /// Boxes of a size at a distance from a point: first on either side of the lane, then on it or shifted along it.
+    /// Returns candidate boxes of the given size at `distance` from a point: first on either side of the
+    /// lane, then on it or shifted along it.
     fn boxes_near(&self, middle: Point, distance: f64, size: (f64, f64)) -> Vec<Rect> {
         let (x, y) = (distance + size.0 / 2.0, distance + size.1 / 2.0);
         let shift = (size.0 / 2.0 - 12.0).max(14.0);
@@ -137,10 +143,11 @@ impl Layout {
             let distance = self.radius + if self.is_vertical { 3.0 } else { CLEARANCE };
             let mut boxes = self.boxes_near(self.dot(event), distance, size);
             if self.is_stacked {
-                // Beside its lane, a stamp this wide would seem to belong to the next.
+                // Beside its lane, such a wide timestamp would appear to belong to the next lane.
                 boxes = boxes[2..4].to_vec();
             } else if self.is_vertical {
-                // Stamps stand to the right, so one to the left would seem to belong to an event beside it.
+                // Timestamps are normally on the right, so one on the left would appear to belong to the
+                // neighbouring event.
                 let is_beside = |&other: &usize| {
                     dots[other].lane + 1 == dots[event].lane
                         && (self.dot(other).y - self.dot(event).y).abs() < self.cell.1
@@ -153,7 +160,7 @@ impl Layout {
             }
             boxes
         };
-        // Each stamp first reserves a box, so that an earlier one does not take it.
+        // Reserve a box for every timestamp first, so that an earlier one cannot take it.
         let (first, mut previous) = (obstacles.boxes.len(), vec![Rect::default(); self.figure.lanes.len()]);
         for event in stamped() {
             let (boxes, previous) = (candidates(event), &mut previous[dots[event].lane]);
@@ -187,7 +194,8 @@ impl Layout {
                 let rect = usual.unwrap_or_else(|| obstacles.nearest(anchor, size, 3.0));
                 obstacles.boxes.push(rect);
                 let is_far = anchor.distance(rect.nearest(anchor)) > self.radius + 12.0;
-                // Only tags stand off their line: an arrow's label is on it, and a cut's at its end.
+                // Only tags are offset from their line: an arrow's label is on the arrow, and a cut's is at
+                // its end.
                 let is_tied = usual.is_none() || is_far && font == Font::Tag;
                 labels.push(Label { text, font, tone, rect, anchor: is_tied.then_some(anchor) });
             };
@@ -195,7 +203,7 @@ impl Layout {
             let distances = [4.0, 12.0 + self.cell.1, 38.0 + self.cell.1];
             let mut rings = distances.map(|distance| self.boxes_near(middle, self.radius + distance, size));
             if self.is_vertical {
-                // Further along the lane, it would seem to belong to another event.
+                // Further along the lane, the label would appear to belong to another event.
                 rings[1..].iter_mut().for_each(|ring| ring.truncate(2));
             }
             rings.concat()
@@ -231,7 +239,7 @@ impl Layout {
         labels
     }
 
-    /// The boxes of all stamps and labels.
+    /// Returns the bounding boxes of all timestamps and labels.
     pub fn boxes(&self) -> impl Iterator<Item = Rect> {
         self.stamps.iter().flatten().copied().chain(self.labels.iter().map(|label| label.rect))
     }

@@ -1,4 +1,4 @@
-//! The sizes of a diagram, and the pixels of its lanes and events.
+//! Computes an event diagram's dimensions and the pixel positions of its lanes and events.
 
 use lightcone_analysis::lettered::crossing;
 use lightcone_words::say;
@@ -10,76 +10,77 @@ use crate::lanes::Lanes;
 use crate::shape::{Font, Point, Rect};
 use crate::theme::Tone;
 
-/// In a narrower viewport time runs down, in pixels.
+/// Minimum viewport width for the horizontal layout, in pixels. In a narrower viewport, time runs downwards.
 const MIN_ACROSS: f64 = 560.0;
-/// How many free columns follow the last event on a grid.
+/// Number of empty columns after the last event on an editing grid.
 const FREE_COLUMNS: f64 = 4.0;
-/// How many columns of a grid share a wide viewport.
+/// Number of grid columns that fill a wide viewport.
 const COLUMNS_IN_SIGHT: f64 = 14.0;
-/// How far beyond the viewport a scrolled diagram is drawn, in pixels.
+/// Distance beyond the viewport up to which a scrolled diagram is drawn, in pixels.
 const OVERSCAN: f64 = 900.0;
-/// The least distance between two boxes, in pixels.
+/// Minimum distance between two boxes, in pixels.
 pub(super) const CLEARANCE: f64 = 6.0;
-/// The width of a cut's handle, in pixels.
+/// Width of a cut's drag handle, in pixels.
 pub(super) const HANDLE: f64 = 14.0;
-/// The widest name of a lane, in pixels.
+/// Maximum width of a lane's name box, in pixels.
 const MAX_HEAD: f64 = 170.0;
 
-/// The room for a diagram. One that needs more grows beyond it.
+/// The space available for a diagram. A diagram that needs more space extends beyond it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Viewport {
     /// Width and height in pixels.
     pub size: (f64, f64),
     /// Whether time runs down.
     pub is_vertical: bool,
-    /// How far it is scrolled along the lanes, if what is far out of sight may be left out.
+    /// The scroll offset along the lanes, in pixels. If set, elements far outside the viewport are not drawn.
     pub scroll: Option<f64>,
-    /// The axis of an earlier layout, which keeps the columns still during a drag.
+    /// The axis of an earlier layout to reuse, so that the columns do not move during a drag.
     pub axis: Option<Axis>,
 }
 
 impl Viewport {
-    /// Time runs down if it is narrow.
+    /// Creates a viewport of the given size. Time runs downwards if the viewport is narrow.
     pub fn new(width: f64, height: f64) -> Self {
         Self { size: (width, height), is_vertical: width < MIN_ACROSS, scroll: None, axis: None }
     }
 }
 
-/// A diagram with its pixels.
+/// An event diagram with the pixel positions of all its elements.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Layout {
-    /// What is shown.
+    /// The content of the diagram.
     pub figure: Lettered,
     /// Whether time runs down.
     pub is_vertical: bool,
-    /// The pixels of the columns.
+    /// The mapping between columns and pixels.
     pub axis: Axis,
-    /// The radius of an event.
+    /// The radius of an event's dot, in pixels.
     pub radius: f64,
-    /// The box of each event's stamp, which its cells share equally. No two overlap.
+    /// The box of each event's timestamp, if it has one, divided equally among its cells. No two boxes
+    /// overlap.
     pub stamps: Vec<Option<Rect>>,
     /// The viewport's width and height.
     pub room: (f64, f64),
-    /// The events whose stamps found no room beside the arrows, and are translucent.
+    /// The events whose timestamps could not be moved off an arrow, and are therefore drawn translucent.
     pub(super) crossed: Vec<usize>,
     pub(super) labels: Vec<Label>,
     pub(super) cut_handles: Vec<(Rect, Tone)>,
     pub(super) arrow_handles: Vec<(Point, Tone)>,
-    /// The width and height of a stamp's cell.
+    /// The width and height of one timestamp cell, in pixels.
     pub(super) cell: (f64, f64),
-    /// Whether stamps stand on their lanes, for lack of room beside them.
+    /// Whether timestamps are drawn on their lanes, because there is no space beside them.
     pub(super) is_stacked: bool,
     pub(super) lanes: Lanes,
-    /// Where the lanes' names end, along.
+    /// The time-axis position at which the lane names end and the lanes begin, in pixels.
     pub(super) start: f64,
     pub(super) length: f64,
     pub(super) scroll: f64,
-    /// The stretch that is drawn, along.
+    /// The range of the time axis that is drawn, in pixels.
     pub(super) drawn: (f64, f64),
 }
 
 impl Lettered {
-    /// Lays it out.
+    /// Lays out the diagram for a viewport.
     pub fn lay_out(self, viewport: &Viewport) -> Layout {
         let (is_vertical, (width, height)) = (viewport.is_vertical, viewport.size);
         let lanes = Lanes { is_upright: is_vertical, count: self.lanes.len(), ..Lanes::default() };
@@ -99,19 +100,20 @@ impl Lettered {
 }
 
 impl Layout {
-    /// How many cells a stamp has at most. A grid keeps room for small vectors, so that the first stamp moves no lane.
+    /// Returns the maximum number of cells in a timestamp. An editing grid reserves space for small vectors,
+    /// so that adding the first timestamp does not move the lanes.
     fn cells(&self) -> f64 {
         let reserved = if self.figure.has_grid { self.figure.lanes.len().min(3) } else { 0 };
         self.figure.events.iter().map(|dot| dot.stamp.len()).fold(reserved, usize::max) as f64
     }
 
-    /// The width of a cell that holds the longest number, if that exceeds the usual width.
+    /// Returns the timestamp cell width needed for the longest number, but at least `usual`.
     pub(super) fn cell_width(&self, usual: f64) -> f64 {
         let cells = self.figure.events.iter().flat_map(|dot| &dot.stamp);
         usual.max(cells.map(|cell| cell.text.chars().count()).max().unwrap_or(0) as f64 * 7.0 + 3.0)
     }
 
-    /// Places horizontal lanes, and returns the least distance of a lane's events.
+    /// Positions the lanes of a horizontal diagram. Returns the minimum distance between events on a lane.
     fn place_lanes(&mut self, height: f64) -> f64 {
         let (lanes, cells) = (self.figure.lanes.len().max(1) as f64, self.cells());
         let is_roomy = height / lanes >= 135.0;
@@ -124,11 +126,11 @@ impl Layout {
         self.lanes.first = (self.lanes.breadth - (lanes - 1.0) * self.lanes.gap) / 2.0;
         self.start =
             16.0 + (0..self.figure.lanes.len()).map(|lane| self.head_size(lane).0).fold(0.0, f64::max);
-        // Neighbours can put their stamps on opposite sides.
+        // Adjacent events can put their timestamps on opposite sides of the lane.
         (2.0 * self.radius + 20.0).max((cells * self.cell.0 + 2.0 * CLEARANCE) / 2.0)
     }
 
-    /// The same for vertical lanes.
+    /// Positions the lanes of a vertical diagram. Returns the minimum distance between events on a lane.
     fn place_lanes_down(&mut self, width: f64) -> f64 {
         let (lanes, cells) = (self.figure.lanes.len().max(1) as f64, self.cells());
         let share = (width / lanes).clamp(58.0, 260.0);
@@ -152,19 +154,21 @@ impl Layout {
         2.0 * self.radius + 16.0 + self.stamp_on_lane()
     }
 
-    /// How much of its lane a stamp takes behind its event.
+    /// Returns the length of lane that a timestamp occupies after its event, or 0 if timestamps are beside
+    /// the lanes.
     fn stamp_on_lane(&self) -> f64 {
         let is_on_lane = self.is_stacked && self.figure.events.iter().any(|dot| !dot.stamp.is_empty());
         if is_on_lane { self.cell.1 + 7.0 } else { 0.0 }
     }
 
-    /// How far a cut stays from the event before it, and from the one after it. A handle leaves room for a stamp and an arrowhead.
+    /// Returns a cut's minimum distances from the preceding and following events. A cut with handles also
+    /// leaves space for a timestamp and an arrowhead.
     fn clearances(&self, cut: &CutLine) -> (f64, f64) {
         let least = self.radius + 10.0;
         if cut.has_handles { (least + self.stamp_on_lane(), least + HEAD + 2.0) } else { (least, least) }
     }
 
-    /// The last column in which something happens.
+    /// Returns the last column reached by any event, arrow or span.
     pub(super) fn last_column(&self) -> f64 {
         let figure = &self.figure;
         let heads = figure.arrows.iter().map(|arrow| figure.position(arrow.to).at);
@@ -187,7 +191,7 @@ impl Layout {
             let pitches = (13..=75).rev().map(|step| 2.0 * f64::from(step));
             pitches.map(axis).find(|axis| axis.pixel(last) + after <= room).unwrap_or_else(|| axis(26.0))
         };
-        // These fit beside their events, so that a crash moves nothing.
+        // These labels fit beside their events, so adding a crash does not move anything.
         let short = ["", say!("lettered.crashes"), say!("lettered.restarts")];
         let is_labelled = figure.events.iter().any(|dot| !short.contains(&dot.label.as_str()))
             || figure.arrows.iter().any(|arrow| !arrow.label.is_empty());
@@ -203,37 +207,38 @@ impl Layout {
         self.length = room.max(end);
     }
 
-    /// The width and height of the whole diagram.
+    /// Returns the width and height of the whole diagram, in pixels.
     pub fn size(&self) -> (f64, f64) {
         let corner = self.lanes.at(self.length, self.lanes.breadth);
         (corner.x, corner.y)
     }
 
-    /// The pixel of a position.
+    /// Converts a lane and column position to a screen point.
     pub fn point(&self, position: Position) -> Point {
         self.lanes.at(self.axis.pixel(position.at), self.lanes.first + position.lane * self.lanes.gap)
     }
 
-    /// The middle of an event.
+    /// Returns the centre of an event's dot.
     pub fn dot(&self, event: usize) -> Point {
         self.point(self.figure.position(End::Event(event)))
     }
 
-    /// The box of one cell of an event's stamp.
+    /// Returns the box of one cell of an event's timestamp, or `None` if no timestamp is drawn.
     pub fn cell(&self, event: usize, cell: usize) -> Option<Rect> {
         let stamp = (*self.stamps.get(event)?)?;
         let width = stamp.width / self.figure.events[event].stamp.len() as f64;
         Some(Rect { x: stamp.x + cell as f64 * width, width, ..stamp })
     }
 
-    /// The font in which an event's name fits inside it, if there is a name and it does.
+    /// Returns the font in which an event's name fits inside its dot, or `None` if the name is empty or too
+    /// long.
     pub(super) fn name_font(&self, event: usize) -> Option<Font> {
         let name = &self.figure.events[event].name;
         let fits = |font: &Font| !name.is_empty() && font.width(name) <= 2.0 * self.radius - 6.0;
         [Font::bold(self.radius + 2.0), Font::Bold].into_iter().find(fits)
     }
 
-    /// How far an arrow stays from the middle of its end.
+    /// Returns the radius of the dot at an arrow's endpoint, or 0 if the endpoint is not an event.
     pub(super) fn reach(&self, end: End) -> f64 {
         match end {
             End::Event(event) if self.name_font(event).is_some() => self.radius,
@@ -242,7 +247,7 @@ impl Layout {
         }
     }
 
-    /// Where a cut crosses each lane.
+    /// Returns the point at which a cut crosses each lane.
     pub fn crossings(&self, cut: &CutLine) -> Vec<Point> {
         let (behind, ahead) = self.clearances(cut);
         let on_lane = |(lane, &count): (usize, &usize)| {
@@ -269,7 +274,7 @@ impl Layout {
         ((self.head_font(lane).width(&self.figure.lanes[lane]) + 18.0).min(widest).max(height), height)
     }
 
-    /// The box of a lane's name, which stays in sight while the diagram scrolls.
+    /// Returns the box of a lane's name, which stays visible while the diagram scrolls.
     pub fn head(&self, lane: usize) -> Rect {
         self.head_at(lane, self.scroll)
     }
@@ -280,7 +285,7 @@ impl Layout {
         Rect::around(self.lanes.on(lane, scroll + self.start - extent / 2.0).inside(size, self.size()), size)
     }
 
-    /// Whether any of the line between two points is in the stretch that is drawn.
+    /// Returns whether any part of the line between two points is in the drawn range of the time axis.
     pub(super) fn is_drawn(&self, from: Point, to: Point) -> bool {
         let (from, to) = (self.lanes.turn(from).x, self.lanes.turn(to).x);
         from.max(to) >= self.drawn.0 && from.min(to) <= self.drawn.1

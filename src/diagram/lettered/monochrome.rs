@@ -1,9 +1,10 @@
-//! A drawing in black and white, for print.
+//! Converts a drawing to black and white for printing.
 
 use crate::shape::{Drawing, Shape};
 use crate::theme::{Colour, Tone};
 
-/// The same drawing in the tones of ink and panel alone. Light fills become blank, and translucent areas a light grey.
+/// Converts a drawing to use only the text and background colours. Light fills become blank, and translucent
+/// areas become light grey.
 #[must_use]
 pub fn monochrome(mut drawing: Drawing) -> Drawing {
     let is_light = |tone: Tone| {

@@ -1,16 +1,16 @@
-//! What is already in a diagram, and the search for a free box.
+//! Tracks the occupied areas of a diagram, and searches for free positions.
 
 use crate::shape::{Point, Rect};
 
-/// The least distance between a placed box and any other, in pixels.
+/// Minimum distance between a placed box and any other, in pixels.
 const PADDING: f64 = 2.5;
-/// How far from its anchor a box is sought, in pixels.
+/// Maximum distance from a label's anchor within which a free position is sought, in pixels.
 const MAX_AWAY: f64 = 500.0;
 
-/// The boxes that must stay uncovered, and the lines that should.
+/// The boxes that labels must not cover, and the lines that they should avoid.
 #[derive(Default)]
 pub(crate) struct Obstacles {
-    /// Of the picture.
+    /// The width and height of the picture, in pixels.
     pub(crate) size: (f64, f64),
     pub(crate) is_vertical: bool,
     pub(crate) boxes: Vec<Rect>,
@@ -21,7 +21,8 @@ pub(crate) fn padded(rect: Rect, by: f64) -> Rect {
     Rect::around(rect.middle(), (rect.width + 2.0 * by, rect.height + 2.0 * by))
 }
 
-/// Whether a line passes through a box: their bounds overlap, and the box has corners on both sides of the line.
+/// Returns whether a line segment passes through `rect`. It does if their bounding boxes overlap and the
+/// rectangle has corners on both sides of the line.
 pub(crate) fn crosses((from, to): (Point, Point), rect: Rect) -> bool {
     let (x, y, middle) = (to.x - from.x, to.y - from.y, rect.middle());
     Rect::around(from.toward(to, 0.5), (x.abs(), y.abs())).overlaps(rect)
@@ -29,7 +30,8 @@ pub(crate) fn crosses((from, to): (Point, Point), rect: Rect) -> bool {
             < x.abs() * rect.height + y.abs() * rect.width
 }
 
-/// Boxes of a size on the four sides of a point, from the middle of each side to its corners.
+/// Returns candidate boxes of the given size on all four sides of `anchor`, at distance `away`. They are
+/// ordered from the middle of each side to its corners.
 pub(crate) fn ring(anchor: Point, size: (f64, f64), away: f64) -> impl Iterator<Item = Rect> {
     let (x, y) = (away + size.0 / 2.0, away + size.1 / 2.0);
     let shares = (0..=8).flat_map(|step| [step, -step]).map(|step| f64::from(step) / 8.0);
@@ -38,7 +40,7 @@ pub(crate) fn ring(anchor: Point, size: (f64, f64), away: f64) -> impl Iterator<
 }
 
 impl Obstacles {
-    /// The nearest box of the same size within the picture.
+    /// Moves `rect` by the shortest distance that brings it inside the picture.
     pub(crate) fn inside(&self, rect: Rect) -> Rect {
         let within = |at: f64, extent: f64, room: f64| at.min(room - extent - 1.0).max(1.0);
         Rect {
@@ -56,7 +58,7 @@ impl Obstacles {
             && !self.boxes.iter().any(|other| other.overlaps(around))
     }
 
-    /// The first of the free boxes with the fewest lines through them.
+    /// Returns the free candidate that the fewest lines cross. Ties go to the earlier candidate.
     pub(crate) fn best(&self, candidates: Vec<Rect>) -> Option<Rect> {
         let mut best = (None, usize::MAX);
         for rect in candidates.into_iter().filter(|rect| self.is_free(*rect)) {
@@ -70,7 +72,8 @@ impl Obstacles {
         best.0
     }
 
-    /// A free box on the nearest ring around a point that has one. Where there is none, the picture grows along time.
+    /// Returns a free box near `anchor`, searching outwards from distance `away`. If there is none, extends
+    /// the picture along the time axis to make space.
     pub(crate) fn nearest(&mut self, anchor: Point, size: (f64, f64), mut away: f64) -> Rect {
         while away < MAX_AWAY {
             let (x, y) = (away + size.0 / 2.0, away + size.1 / 2.0);

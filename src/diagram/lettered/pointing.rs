@@ -1,4 +1,4 @@
-//! What the pointer or the keyboard's cursor is at, and what that is called.
+//! Hit testing and keyboard navigation for an event diagram, and the accessible names of its elements.
 
 use lightcone_words::say;
 
@@ -6,48 +6,50 @@ use super::draw::END;
 use super::{Arrow, CutLine, End, Layout, Lettered, Position};
 use crate::shape::{Point, Rect};
 
-/// How far the pointer may miss a line, and a lane, in pixels.
+/// Maximum pointer distance from an arrow or cut that still counts as a hit, in pixels. `MAX_LANE_MISS` is
+/// the limit for lanes.
 const MAX_MISS: f64 = 14.0;
 const MAX_LANE_MISS: f64 = 26.0;
 
-/// A part of a diagram, by its index.
+/// An element of a diagram, identified by its index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Target {
     /// An event.
     Event(usize),
-    /// An event's stamp, and which cell.
+    /// One cell of an event's timestamp, as the event index and the cell index.
     Stamp(usize, usize),
     /// An arrow, or its label.
     Arrow(usize),
-    /// A cut, and the lane of its handle unless it is the line between.
+    /// A cut, with the lane of the handle that was hit, or `None` for the line between handles.
     Cut(usize, Option<usize>),
     /// A lane's name.
     Head(usize),
-    /// A free part of a lane.
+    /// An empty part of a lane.
     Lane(usize),
 }
 
-/// Where the pointer or the cursor is.
+/// The location of the pointer or keyboard cursor in a diagram.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Place {
-    /// The exact position.
+    /// The exact position, in lanes and columns.
     pub position: Position,
-    /// The nearest lane.
+    /// The index of the nearest lane.
     pub lane: usize,
-    /// What is there.
+    /// The diagram element at this location, if any.
     pub target: Option<Target>,
 }
 
-/// What a mouse, a finger or the keys do. The places of a drag are those in the diagram as it was when the drag began.
+/// A mouse, touch or keyboard gesture. The locations of a drag refer to the diagram as it was when the drag
+/// began.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Gesture {
     /// A press without movement.
     Tap(Place),
-    /// A drag under way, from and to.
+    /// A drag in progress, with its start and current locations.
     Drag(Place, Place),
-    /// The end of a drag.
+    /// A completed drag, with its start and end locations.
     Drop(Place, Place),
-    /// The drag is abandoned.
+    /// The drag was cancelled.
     Cancel,
 }
 
@@ -66,7 +68,7 @@ fn nearest<T>(candidates: impl Iterator<Item = (T, f64)>, limit: f64) -> Option<
 }
 
 impl Layout {
-    /// The place at a pixel.
+    /// Returns the diagram location and element at a screen point.
     pub fn place(&self, point: Point) -> Place {
         let Point { x: along, y: across } = self.lanes.turn(point);
         let position =
@@ -95,7 +97,8 @@ impl Layout {
         let lines = cuts()
             .map(|(index, cut)| (Target::Cut(index, None), distance_to_path(point, &self.cut_path(cut))));
         let off_lane = self.lanes.on(lane, self.lanes.turn(point).x).distance(point);
-        // On a grid the lane wins over what crosses or covers it, since events are put there.
+        // On an editing grid, a lane takes priority over anything that crosses or covers it, because new
+        // events are added there.
         let is_on_grid = self.figure.has_grid && off_lane < 8.0;
         nearest(handles.chain(events), self.radius + 6.0)
             .or(is_on_grid.then_some(Target::Lane(lane)))
@@ -104,14 +107,14 @@ impl Layout {
             .or((off_lane < MAX_LANE_MISS.min(0.25 * self.lanes.gap)).then_some(Target::Lane(lane)))
     }
 
-    /// The columns that have a tick.
+    /// Returns the drawn columns that have a grid tick. There are none without an editing grid.
     pub(super) fn grid(&self) -> impl Iterator<Item = f64> + use<> {
         let first = self.axis.column(self.drawn.0).ceil() as u32;
         let end = self.axis.column(self.drawn.1.min(self.length - END - self.radius)) as u32 + 1;
         (first..if self.figure.has_grid { end } else { 0 }).map(f64::from)
     }
 
-    /// The places of a lane at which the cursor stops, in order.
+    /// Returns the locations on a lane at which the keyboard cursor stops, in time order.
     pub fn stops(&self, lane: usize) -> Vec<Place> {
         let stop = |at: f64, target: Target| Place {
             position: Position { lane: lane as f64, at },
@@ -131,7 +134,8 @@ impl Layout {
         stops
     }
 
-    /// The stop that an arrow key leads to, with `right` and `down` from -1 to 1. With neither it is the nearest stop.
+    /// Returns the cursor location after an arrow key, with `right` and `down` each from -1 to 1. If both are
+    /// 0, returns the nearest cursor stop.
     pub fn next_stop(&self, from: Place, right: isize, down: isize) -> Place {
         let (along, across) = if self.is_vertical { (down, right) } else { (right, down) };
         let lane = from.lane.saturating_add_signed(across).min(self.figure.lanes.len().saturating_sub(1));
@@ -142,7 +146,8 @@ impl Layout {
         stops[index.saturating_add_signed(along).min(stops.len() - 1)]
     }
 
-    /// The point at which a menu or a note for a part belongs, if the diagram has that part.
+    /// Returns the point at which to show a menu or note for `target`, or `None` if the diagram has no such
+    /// element.
     pub fn anchor(&self, target: Target) -> Option<Point> {
         let figure = &self.figure;
         match target {
@@ -159,7 +164,7 @@ impl Layout {
 }
 
 impl Lettered {
-    /// An event's name, or else its lane and its number there.
+    /// Returns an event's name. An unnamed event is identified by its lane and its number on that lane.
     pub fn name(&self, event: usize) -> String {
         let dot = &self.events[event];
         if !dot.name.is_empty() {
@@ -168,7 +173,7 @@ impl Lettered {
         say!("lettered.unnamed", lane = self.lanes[dot.lane], nth = self.count_until(dot.lane, dot.at))
     }
 
-    /// A part in words.
+    /// Returns a text description of a diagram element.
     pub fn describe(&self, target: Target) -> String {
         match target {
             Target::Event(event) | Target::Stamp(event, _) => {

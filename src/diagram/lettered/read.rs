@@ -1,4 +1,4 @@
-//! The diagram of a run, or of a figure's trace.
+//! Builds an event diagram from a run or from a figure's trace.
 
 use lightcone_analysis::lettered::{self, Cut, Run, column};
 use lightcone_engine::base::{EventId, MessageId, TrueTime};
@@ -8,14 +8,15 @@ use lightcone_words::say;
 use super::{Arrow, CutLine, Dot, End, Lettered, Position, Span};
 use crate::theme::{Colour, Tone};
 
-/// How far a message from or to the outside reaches, in lanes and in columns.
+/// Extent of an arrow to or from outside the system, as `(lanes, columns)`.
 const OUTSIDE: (f64, f64) = (0.4, 0.7);
-/// How far before its receiver a lost message ends, in lanes: if the network loses it, and if the receiver is down.
+/// Distance before the receiver's lane at which a lost message ends, in lanes. `SHORT_OF_OUTAGE` applies
+/// instead if the receiver is down.
 const SHORT_OF_LANE: f64 = 0.4;
 const SHORT_OF_OUTAGE: f64 = 0.1;
 
 impl CutLine {
-    /// A cut without handles.
+    /// Creates the line for a cut, without drag handles.
     pub fn of(cut: &Cut) -> Self {
         Self {
             name: cut.name.clone(),
@@ -28,7 +29,7 @@ impl CutLine {
 }
 
 impl Lettered {
-    /// A run without stamps.
+    /// Builds the diagram of a run, without timestamps.
     pub fn of_run(run: &Run) -> Self {
         let dot = |event: &lettered::Event| Dot {
             name: event.name.clone(),
@@ -49,7 +50,8 @@ impl Lettered {
         }
     }
 
-    /// All that a figure's source can say, without stamps.
+    /// Builds the diagram of a trace, with everything that the figure notation can express but without
+    /// timestamps.
     pub fn of_trace(trace: &Trace) -> Self {
         let end = column(trace.now()) + 1.0;
         let columns = |from: TrueTime, to: Option<TrueTime>| (column(from), to.map_or(end, column));
@@ -105,7 +107,8 @@ fn dot(trace: &Trace, event: EventId) -> Dot {
     }
 }
 
-/// An arrow for each copy that arrives, or one that ends on no lane.
+/// Returns one arrow for each delivered copy of a message, or a single arrow with a free end if none was
+/// delivered.
 fn arrows(trace: &Trace, message: MessageId, diagram: &Lettered) -> Vec<Arrow> {
     let (send, arrivals) = (trace.sent(message), trace.arrivals(message));
     let Some(first) = send.or(arrivals.first().copied()) else { return Vec::new() };
@@ -123,7 +126,7 @@ fn arrows(trace: &Trace, message: MessageId, diagram: &Lettered) -> Vec<Arrow> {
         return vec![arrow(outside(1.0))];
     };
     let at = column(loss.at);
-    // Half a column keeps the cross off the crash and the restart.
+    // A margin of half a column keeps the cross clear of the crash and restart events.
     let covers = |span: &Span| span.columns.0 + 0.5 < at && (span.is_open || at + 0.5 < span.columns.1);
     let short = if diagram.outages(receiver).any(covers) { SHORT_OF_OUTAGE } else { SHORT_OF_LANE };
     let lane = receiver as f64 + if receiver < sender { short } else { -short };

@@ -1,24 +1,26 @@
-//! Moves the stamps of a drawn figure off its arrows. A stamp stays nearer to its event than to any other, and shrinks if it must.
+//! Moves the timestamps of an editable diagram off its arrows. A timestamp stays closer to its own event than
+//! to any other, and shrinks if necessary.
 
 use super::Layout;
 use super::obstacles::{Obstacles, crosses, padded, ring};
 use crate::shape::{Point, Rect};
 
-/// The width and height of a shrunken stamp's cell, in pixels.
+/// Width and height of a cell in a shrunken timestamp, in pixels.
 const SMALL_CELL: (f64, f64) = (13.0, 19.0);
-/// How far from its event's rim a stamp is tried, in pixels.
+/// Candidate distances between a timestamp and the edge of its event's dot, in pixels.
 const DISTANCES: [f64; 10] = [3.0, 6.0, 9.0, 12.0, 15.0, 19.0, 23.0, 28.0, 34.0, 40.0];
-/// How far a stamp stays from the middle of an arrow's line, in pixels.
+/// Minimum distance between a timestamp and an arrow's centre line, in pixels.
 const MARGIN: f64 = 2.0;
 
 impl Layout {
-    /// The boxes of the stamps are the last of the obstacles, in the order of their events.
+    /// Moves timestamps off the arrow segments in `legs`. The timestamps' boxes must be the last entries of
+    /// `obstacles.boxes`, in event order.
     pub(super) fn uncover_arrows(&mut self, legs: &[(Point, Point)], obstacles: &mut Obstacles) {
         let stamped = Vec::from_iter((0..self.stamps.len()).filter(|&event| self.stamps[event].is_some()));
         let dots = Vec::from_iter(stamped.iter().map(|&event| self.dot(event)));
         let is_clear = |rect: Rect| !legs.iter().any(|leg| crosses(*leg, padded(rect, MARGIN)));
         let (first, small) = (obstacles.boxes.len() - stamped.len(), self.cell_width(SMALL_CELL.0));
-        // A stamp that has moved may leave room for an earlier one.
+        // Make two passes, because moving one timestamp may free space for an earlier one.
         for (nth, &event) in stamped.iter().enumerate().cycle().take(2 * stamped.len()) {
             if is_clear(obstacles.boxes[first + nth]) {
                 continue;
