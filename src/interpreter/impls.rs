@@ -1,7 +1,8 @@
-//! Which `impl` a type has of a program's own trait, of `From` or of an operator trait.
+//! Looks up implementations of user-defined traits, `From` and the operator traits.
 //!
-//! A bound `Trait<A>` is the type `<Trait>` with the argument `A`. The member `Name` of `T`'s `impl` of it, a type or a method, is
-//! `<Trait>::Name` with the arguments `T` and `A`. A trait of the standard library has the prefix `std::`.
+//! Bounds and trait members are encoded as named types. The bound `Trait<A>` is the type `<Trait>` with the
+//! argument `A`. The associated type or method `<T as Trait<A>>::Name` is `<Trait>::Name` with the arguments
+//! `T` and `A`. Standard library traits have the prefix `std::`.
 
 use crate::builtin::{FLOAT, FLOAT32, short};
 use crate::declarations::{Declarations, fill};
@@ -10,13 +11,13 @@ use crate::types::{Int, MAX_TYPE_PARTS, Name, Ty};
 
 pub(crate) const FROM: &str = "std::From";
 
-/// The bound that a type equals its argument, as in `Add<Output = u64>`.
+/// The name of a type equality bound, as in `Add<Output = u64>`.
 pub(crate) const EQUALS: &str = "=";
 
-/// Stands for an integer literal whose type is still open.
+/// The placeholder type of an integer literal whose type is not yet inferred.
 pub(crate) const INTEGER: &str = "{integer}";
 
-/// The traits of the binary operators. Each method has its trait's name in lower case.
+/// The trait of each binary operator. The method name is the trait name in lower case.
 pub(crate) const OPERATORS: [(Math, &str); 10] = [
     (Math::Add, "Add"),
     (Math::Sub, "Sub"),
@@ -30,28 +31,29 @@ pub(crate) const OPERATORS: [(Math, &str); 10] = [
     (Math::Right, "Shr"),
 ];
 
-/// The operator of `Add`, `AddAssign` and their kin.
+/// Returns the operator for a trait name such as `Add` or `AddAssign`.
 pub(crate) fn operator(of: &str) -> Option<Math> {
     let name = short(of);
     let name = name.strip_suffix("Assign").unwrap_or(name);
     OPERATORS.iter().find(|(_, known)| *known == name).map(|(math, _)| *math)
 }
 
-/// The header of an `impl` of a trait.
+/// The header of a trait implementation.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Impl {
     pub(crate) of: String,
-    /// `Self`, and then the trait's arguments.
+    /// The `Self` type, followed by the trait's type arguments.
     pub(crate) types: Vec<Ty>,
     pub(crate) generics: Vec<Name>,
     pub(crate) bounds: Vec<(Ty, Ty)>,
     pub(crate) associated: Vec<(String, Ty)>,
-    /// The name under which its functions are declared.
+    /// The type name under which this `impl`'s functions are registered.
     pub(crate) owner: Name,
 }
 
 impl Impl {
-    /// The arithmetic of the primitive numbers, which satisfies a bound such as `T: Add`.
+    /// Returns the built-in implementations of an operator trait for primitive numbers, which satisfy bounds
+    /// such as `T: Add`.
     pub(crate) fn of_numbers(of: &str) -> Vec<Self> {
         let Some(math) = operator(of).filter(|_| short(of) != of) else { return Vec::new() };
         let mut numbers = Int::ALL.map(|(_, int)| Ty::Int(int)).to_vec();
@@ -66,7 +68,8 @@ impl Impl {
         numbers.into_iter().map(of_number).collect()
     }
 
-    /// What its parameters stand for, if it can apply to these types. Unknown and omitted types match anything.
+    /// Matches this `impl` against `types`, and returns its type arguments if it applies. Unknown and omitted
+    /// types match anything.
     pub(crate) fn arguments(&self, types: &[Ty]) -> Option<Vec<Ty>> {
         let mut found = vec![Ty::Var(0); self.generics.len()];
         self.types
@@ -108,18 +111,19 @@ impl Ty {
         Self::named(&format!("<{of}>"), args)
     }
 
-    /// The trait and its arguments, if this is a [`Ty::bound`].
+    /// Returns the trait name and arguments, if this type was created by [`Ty::bound`].
     pub(crate) fn as_bound(&self) -> Option<(&str, &[Self])> {
         let Self::Named(name, args) = self else { return None };
         Some((name.strip_prefix('<')?.strip_suffix('>')?, args))
     }
 
-    /// `<self as of<args>>::name`
+    /// Builds the type that encodes the trait member `<self as of<args>>::name`.
     pub(crate) fn member(&self, of: &str, args: &[Self], name: &str) -> Self {
         Self::named(&format!("<{of}>::{name}"), self.followed_by(args))
     }
 
-    /// The trait, the name and the [`Impl::types`], if this is a [`Ty::member`].
+    /// Returns the trait, the member name and the [`Impl::types`], if this type was created by
+    /// [`Ty::member`].
     pub(crate) fn as_member(&self) -> Option<(&str, &str, &[Self])> {
         let Self::Named(name, types) = self else { return None };
         name.strip_prefix('<')?.split_once(">::").map(|(of, name)| (of, name, types.as_slice()))
@@ -133,14 +137,14 @@ impl Ty {
         self.any(&mut |part| part.as_member().is_some())
     }
 
-    /// Whether only its bounds are known: a type parameter, or an associated type of one.
+    /// Returns whether the type is known only by its bounds: a type parameter, or an associated type of one.
     pub(crate) fn is_opaque(&self) -> bool {
         matches!(self, Self::Param(_)) || self.as_member().is_some()
     }
 }
 
 impl Declarations {
-    /// The program's `impl` of a trait for these types, and what its parameters stand for.
+    /// Finds the program's `impl` of the trait `of` for `types`, and returns it with its type arguments.
     pub(crate) fn find_impl(&self, of: &str, types: &[Ty]) -> Option<(&Impl, Vec<Ty>)> {
         self.impls
             .iter()
@@ -148,7 +152,7 @@ impl Declarations {
             .find_map(|block| Some((block, block.arguments(types)?)))
     }
 
-    /// Every function that a call of a trait's method may lead to.
+    /// Returns the IDs of all functions that a call of this trait method may dispatch to.
     pub(crate) fn implementations(&self, of: &str, method: &str) -> Vec<u32> {
         let blocks = self.impls.iter().filter(|block| block.of == of);
         blocks
@@ -156,7 +160,7 @@ impl Declarations {
             .collect()
     }
 
-    /// The type with each associated type of a known type replaced by its definition.
+    /// Replaces each associated type in `ty` with its definition, where the `impl` is known.
     pub(crate) fn normalised(&self, ty: Ty) -> Ty {
         const MAX_REPLACEMENTS: u32 = 64;
         if ty.has_member() { self.replace_members(&ty, &mut { MAX_REPLACEMENTS }) } else { ty }

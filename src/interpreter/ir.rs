@@ -1,4 +1,4 @@
-//! What the text becomes once its names and types are known, and what the machine runs.
+//! The intermediate representation (IR) that the type checker produces and the machine executes.
 
 use std::ops::Range;
 
@@ -9,13 +9,13 @@ use crate::machine::Native;
 use crate::types::{Name, Ty};
 use crate::value::Value;
 
-/// A type in the program's table, known when all has been read.
+/// An index into the program's type table. The types are final once checking is complete.
 pub(crate) type TyId = u32;
 
-/// A loop or block that can be left, by number.
+/// The ID of a loop or labelled block, used as a `break` or `continue` target.
 pub(crate) type Label = u16;
 
-/// An expression.
+/// A type-checked expression.
 #[derive(Clone, Debug)]
 pub(crate) enum Ir {
     Const(Value),
@@ -25,32 +25,33 @@ pub(crate) enum Ir {
     Set(At, Box<Ir>, Spot),
     Math(Math, TyId, Box<Ir>, Box<Ir>, Spot),
     SetMath(Math, TyId, At, Box<Ir>, Spot),
-    /// Follows references on both sides, as comparing does.
+    /// A comparison, which dereferences both operands.
     Compare(Relation, TyId, Box<Ir>, Box<Ir>),
     Not(TyId, Box<Ir>),
     Negate(TyId, Box<Ir>, Spot),
     And(Box<Ir>, Box<Ir>),
     Or(Box<Ir>, Box<Ir>),
     If(Box<Ir>, Box<Ir>, Box<Ir>),
-    /// Whether the pattern fits; if so, its names are bound.
+    /// Tests whether a place matches a pattern, and binds the pattern's variables if it does.
     Is(At, Box<Pat>, Spot),
-    /// `matches!` with a guard: an [`Ir::Is`], and the guard.
+    /// `matches!` with a guard: an [`Ir::Is`] test, followed by the guard expression.
     Guarded(Box<Ir>, Box<Ir>),
     Match(At, Vec<Arm>, Spot),
     Loop(Label, Box<Ir>, Spot),
-    /// The slot holds the item that is matched.
+    /// A `for` loop: its label, pattern, slot for the current item, iterator and body.
     For(Label, Box<Pat>, u16, Box<Ir>, Box<Ir>, Spot),
-    /// A block with a name, which `break` leaves.
+    /// A labelled block, which `break` can exit.
     Named(Label, Box<Ir>),
     Break(Label, Box<Ir>),
     Continue(Label),
     Return(Box<Ir>),
-    /// The value is that of the last one. What was made in some slots ends on the way.
+    /// A sequence of expressions that evaluates to the last one, with the points at which its variables go
+    /// out of scope.
     Block(Vec<Ir>, Vec<End>),
     List(Vec<Ir>),
     Repeat(Box<Ir>, Box<Ir>, Spot),
     Variant(u16, Vec<Ir>),
-    /// The function, its arguments, and what its type parameters stand for.
+    /// A call of a user-defined function: its ID, arguments, type arguments, and what the result may borrow.
     Call(u32, Vec<Ir>, Box<[(Name, TyId)]>, Holds, Spot),
     Native(Native, Vec<Ir>, Box<Site>),
     CallValue(At, Vec<Ir>, Spot),
@@ -58,27 +59,27 @@ pub(crate) enum Ir {
     Cast(TyId, Box<Ir>),
     Default(TyId, Spot),
     Stop(Box<Diagnostic>),
-    /// Code with its region, only in the program of a [`crate::Recorder`]. The mark takes no step of its own.
+    /// A coverage marker around an expression, used only by [`crate::Recorder`]. It costs no execution step.
     Mark(Region, Box<Ir>),
 }
 
-/// After the part of a block with this number the values in these slots are gone.
+/// The end of a scope within a block: `slots` are dropped after the statement at index `after`.
 #[derive(Clone, Debug)]
 pub(crate) struct End {
     pub(crate) after: usize,
     pub(crate) slots: Range<u16>,
 }
 
-/// How a place is lent.
+/// The kind of a borrow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Lent {
-    /// `&place`
+    /// A shared borrow: `&place`.
     Shared,
-    /// `&mut place`
+    /// A mutable borrow: `&mut place`.
     Mutable,
-    /// For a method that changes it: the other arguments may still look at it.
+    /// A two-phase mutable borrow of a method's receiver, which the other arguments may still read.
     Receiver,
-    /// As a `&str`, whose value is the text itself.
+    /// A borrow as `&str`, which is represented by the string value itself.
     Text,
 }
 
@@ -88,25 +89,25 @@ impl Lent {
     }
 }
 
-/// A place: where a value is, not the value.
+/// A place expression, which denotes a memory location rather than a value.
 #[derive(Clone, Debug)]
 pub(crate) enum At {
     Slot(u16),
-    /// A constant that is borrowed: it lives as long as the program.
+    /// A borrowed constant in a static slot, which lives as long as the program.
     Static(u16),
-    /// The same for a constant expression, which is evaluated into that slot.
+    /// A borrowed constant expression, which is evaluated into the given static slot.
     Promoted(u16, Box<Ir>),
     Part(Box<At>, u16),
     Index(Box<At>, Box<Ir>, Spot),
-    /// A stretch of a list, from the first to before the second.
+    /// A subslice of a list. The expression gives the start and, optionally, the exclusive end.
     Stretch(Box<At>, Box<Ir>, Spot),
-    /// What the reference that stands there points to.
+    /// The target of the reference stored at the inner place.
     Deref(Box<At>),
-    /// A value that has no name, kept in this slot.
+    /// A temporary: the expression is evaluated and stored in the given slot.
     Temp(u16, Box<Ir>),
 }
 
-/// `PATTERN if GUARD => BODY`.
+/// A match arm: `PATTERN if GUARD => BODY`.
 #[derive(Clone, Debug)]
 pub(crate) struct Arm {
     pub(crate) pat: Pat,
@@ -114,11 +115,11 @@ pub(crate) struct Arm {
     pub(crate) body: Ir,
 }
 
-/// A pattern, its references followed where the text leaves that out.
+/// A type-checked pattern, with implicit dereferences made explicit.
 #[derive(Clone, Debug)]
 pub(crate) enum Pat {
     Any,
-    /// Binds a name to the value, or to a reference to it.
+    /// Binds the value, or a reference to it, to a slot. May have an `@` subpattern.
     Bind(u16, Binding, Option<Box<Pat>>),
     Value(Value),
     Range(Option<i128>, Option<i128>),
@@ -126,7 +127,7 @@ pub(crate) enum Pat {
     Variant(u16, Vec<(u16, Pat)>),
     Deref(Box<Pat>),
     Either(Vec<Pat>),
-    /// So many items at the front, perhaps a name for those between, and so many at the end.
+    /// A slice pattern: the leading elements, an optional `..` rest pattern, and the trailing elements.
     List(Vec<Pat>, Option<Box<Pat>>, Vec<Pat>),
 }
 
@@ -134,7 +135,7 @@ pub(crate) enum Pat {
 pub(crate) enum Binding {
     Copy,
     Move,
-    /// Mutable if the flag is set.
+    /// Binds by reference, which is mutable if the flag is set.
     Ref(bool),
 }
 
@@ -162,75 +163,77 @@ pub(crate) enum Relation {
     AtLeast,
 }
 
-/// Where a function of the standard library is called, and with which types.
+/// The source position and type information of a call to a standard library function.
 #[derive(Clone, Debug)]
 pub(crate) struct Site {
     pub(crate) at: Spot,
-    /// What it is called on, without references.
+    /// The receiver's type, without references.
     pub(crate) on: TyId,
     pub(crate) gives: TyId,
-    /// The type whose values it compares or converts, if it does.
+    /// The type whose values the function compares or converts, if any.
     pub(crate) key: Option<TyId>,
-    /// As `Vec::push`.
+    /// The function's qualified name, such as `Vec::push`.
     pub(crate) name: &'static str,
-    /// What the value may refer to.
+    /// The arguments from which the result may borrow.
     pub(crate) holds: Holds,
-    /// Whether that is only an upper bound.
+    /// Whether `holds` may overestimate what the result borrows.
     pub(crate) may_hold_less: bool,
-    /// A slot for a value that the result refers to and that stands nowhere else.
+    /// A scratch slot for a value that the result refers to but that has no other storage, as for `peek`.
     pub(crate) spare: u16,
 }
 
-/// A function of the learner's, ready to run.
+/// A compiled function of the learner's program.
 #[derive(Clone, Debug)]
 pub(crate) struct Function {
     pub(crate) name: String,
-    /// The line of its name.
+    /// The source line of the function's name.
     pub(crate) line: u32,
-    /// The first slots are the parameters; each slot's name and type, for messages.
+    /// The function's variable slots, starting with its parameters. Their names and types are used in
+    /// diagnostics.
     pub(crate) slots: Vec<Slot>,
-    /// The patterns of parameters that are more than a name, by slot.
+    /// The pattern of each parameter, indexed by slot. A plain identifier has `Pat::Any`.
     pub(crate) params: Vec<Pat>,
-    /// One bit for each parameter that the value may refer to.
+    /// A bit mask of the parameters from which the return value may borrow.
     pub(crate) lenders: u32,
-    /// For each parameter, one bit for each whose references may be put into it.
+    /// For each parameter, a bit mask of the parameters whose references may be stored in it.
     pub(crate) takers: Vec<u32>,
     pub(crate) body: Ir,
     pub(crate) uses: Uses,
 }
 
-/// What a function's body uses, its closures included.
+/// The calls, assertions and fields used by a function's body, including its closures.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Uses {
-    /// The learner's functions that it names.
+    /// The IDs of the user-defined functions that the body refers to.
     pub(crate) calls: Vec<u32>,
-    /// Whether it has an assertion or a `panic!`.
+    /// Whether the body contains an assertion or a `panic!`.
     pub(crate) asserts: bool,
-    /// The fields that it names, each as its type and its place there.
+    /// The fields that the body accesses, as (type name, field index) pairs.
     pub(crate) fields: Vec<(Name, u16)>,
 }
 
-/// A variable, or a place for something without a name.
+/// A local variable or temporary in a function's stack frame.
 #[derive(Clone, Debug)]
 pub(crate) struct Slot {
-    /// Empty for what has no name.
+    /// The variable's name, or an empty string for a temporary.
     pub(crate) name: String,
     pub(crate) ty: Ty,
     pub(crate) at: Spot,
     pub(crate) is_mutable: bool,
-    /// It gets its value after its declaration.
+    /// Whether the variable is declared without an initialiser and assigned later.
     pub(crate) is_late: bool,
-    /// It holds a closure that changes something around it.
+    /// Whether the variable holds a closure that mutates its captures.
     pub(crate) changes: bool,
 }
 
-/// A variable that a closure takes along, and the slot that its body knows it by.
+/// A variable captured by a closure, with its slots outside and inside the closure.
 #[derive(Clone, Debug)]
 pub(crate) struct Taken {
     pub(crate) outer: u16,
     pub(crate) inner: u16,
     pub(crate) how: Taking,
-    /// If a `move` closure names only some fields: the way to each, and how it is taken.
+    /// The path and capture mode of each field, if a `move` closure captures only some of the variable's
+    /// fields.
     pub(crate) fields: Vec<(Vec<u16>, Taking)>,
 }
 
@@ -238,34 +241,37 @@ pub(crate) struct Taken {
 pub(crate) enum Taking {
     Copy,
     Move,
-    /// A reference, for a closure without `move`: what it refers to is lent to the closure, which may outlive the variable.
+    /// A non-`move` closure reborrows the target of a reference, so that it can outlive the variable that
+    /// holds the reference.
     Lend,
 }
 
-/// A closure's code. It runs in the frame of the function around it, and in one of its own when that has ended.
+/// The compiled code of a closure. It runs in the enclosing function's frame, or in its own frame once that
+/// function has returned.
 #[derive(Clone, Debug)]
 pub(crate) struct Lambda {
-    /// The slot of each parameter, and what it is matched with.
+    /// The slot and pattern of each parameter.
     pub(crate) params: Vec<(u16, Pat)>,
     pub(crate) body: Ir,
-    /// The variables that it takes along.
+    /// The variables captured into the closure's own slots.
     pub(crate) taken: Vec<Taken>,
-    /// The slots that are its own.
+    /// The range of slots that are local to the closure.
     pub(crate) own: Range<u16>,
     pub(crate) gives: Ty,
 }
 
-/// A part of a text with values in it.
+/// A piece of a parsed format string.
 #[derive(Clone, Debug)]
 pub(crate) enum Piece {
     Text(String),
-    /// The value at this place of the list.
+    /// A placeholder: the argument's index and its format specification.
     Value(usize, Style<Count>),
-    /// The same as a field of `debug_struct` or `debug_tuple`, in the style that its owner is written in.
+    /// A `debug_struct` or `debug_tuple` field, by argument index. It inherits the format specification of
+    /// the enclosing value.
     Field(usize),
 }
 
-/// What stands behind the colon in `{:>8.2}`.
+/// A format specification: the part after the colon in `{:>8.2}`.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Style<N> {
     pub(crate) fill: Option<char>,
@@ -278,12 +284,12 @@ pub(crate) struct Style<N> {
 }
 
 impl<N> Style<N> {
-    /// `{:?}`
+    /// Returns the format specification of `{:?}`.
     pub(crate) fn debug() -> Self {
         Style::<usize> { is_debug: true, ..Style::default() }.with(None, None)
     }
 
-    /// The same with another width and precision.
+    /// Returns a copy with the given width and precision.
     pub(crate) fn with<M>(&self, width: Option<M>, precision: Option<M>) -> Style<M> {
         let Self { fill, align, has_sign, has_zeros, is_debug, .. } = *self;
         Style { fill, align, has_sign, has_zeros, width, precision, is_debug }
@@ -297,10 +303,10 @@ pub(crate) enum Align {
     Right,
 }
 
-/// A width or a precision.
+/// A width or precision in a format specification.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Count {
     Is(u16),
-    /// The value at this place of the list.
+    /// The width or precision is the format argument at this index.
     Argument(usize),
 }

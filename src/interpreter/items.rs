@@ -1,4 +1,5 @@
-//! Reads what a text declares: types, signatures, constants, imports. Bodies come later, when all names are known.
+//! Collects a program's declarations: types, signatures, constants and imports. Function bodies are checked
+//! later, once all names are known.
 
 mod bounds;
 mod impls;
@@ -20,7 +21,7 @@ use crate::library::{Code, Signature};
 use crate::types::{Name, Ty};
 pub(crate) use inner::is_known_within;
 
-/// A function's body, and what its types may name.
+/// A function body that has yet to be checked, with its signature and scope.
 pub(crate) struct Body<'a> {
     pub(crate) sig: &'a syn::Signature,
     pub(crate) block: &'a syn::Block,
@@ -28,7 +29,7 @@ pub(crate) struct Body<'a> {
     pub(crate) signature: Signature,
 }
 
-/// A constant or an immutable `static`, worked out anew wherever it is named.
+/// A `const` or immutable `static`, whose expression is evaluated at each use.
 pub(crate) struct Constant<'a> {
     pub(crate) ty: Ty,
     pub(crate) value: &'a syn::Expr,
@@ -36,42 +37,43 @@ pub(crate) struct Constant<'a> {
     pub(crate) scope: Scope,
 }
 
-/// What types may name at some place.
+/// The context for resolving types: `Self`, type parameters, bounds and imports.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Scope {
-    /// The type aliases that are being expanded.
+    /// The type aliases currently being expanded, for detecting cycles.
     pub(crate) expanding: Vec<String>,
-    /// `Self`.
+    /// The `Self` type, or `None` outside an `impl` or trait.
     pub(crate) on: Option<Ty>,
-    /// Type parameters; those that are closures have their type.
+    /// The type parameters in scope. Those with a known type, such as closure parameters, are paired with it.
     pub(crate) generics: Vec<(Name, Option<Ty>)>,
-    /// What `Self::Name` stands for in the `impl` of one of the text's traits.
+    /// The definitions of the associated types (`Self::Name`) in the current trait `impl`.
     pub(crate) associated: Vec<(String, Ty)>,
-    /// Which parameter has which trait.
+    /// The standard trait bounds in scope, as (type parameter, trait) pairs.
     pub(crate) traits: Vec<(Name, Name)>,
-    /// All bounds, as [`Signature::bounds`] has them.
+    /// All bounds in scope, in the same format as [`Signature::bounds`].
     pub(crate) bounds: Vec<(Ty, Ty)>,
-    /// A bound that is not followed, such as `where Vec<T>: Clone`.
+    /// The position of an unsupported bound that was ignored, such as `where Vec<T>: Clone`.
     pub(crate) ignored_bound: Option<Spot>,
-    /// What the function itself imports, and the functions within it.
+    /// The function's local imports and nested items.
     pub(crate) imports: Imports,
-    /// Whether it is in a trait, which knows no fields.
+    /// Whether this is a trait's default method, which cannot access the fields of `Self`.
     pub(crate) is_trait: bool,
-    /// Whether it is in an `impl Debug`, where `fmt` is not that of `Display`.
+    /// Whether this scope is inside an `impl Debug`, where `fmt` does not mean `Display::fmt`.
     pub(crate) is_debug: bool,
 }
 
-/// How a text is read.
+/// How strictly a program is checked, and whether checking stops at the first error.
 #[derive(Clone, Copy, Default)]
 pub(crate) enum Mode<'a> {
-    /// Up to its first mistake.
+    /// Check the whole program, stopping at the first error.
     #[default]
     Whole,
-    /// The same, as if it had no `impl Debug`, and no import hid a variant of the prelude.
+    /// Stop at the first error, but ignore `impl Debug` blocks, and let prelude variants take precedence over
+    /// imported ones.
     WithoutDebug,
-    /// As if it had no `impl Display` either.
+    /// Like `WithoutDebug`, but also ignore `impl Display` blocks.
     WithoutDisplay,
-    /// To its end, noting all mistakes: see `survey`.
+    /// Continue after errors and collect them all: see `survey`.
     Survey(&'a RefCell<Vec<Diagnostic>>),
 }
 
@@ -81,7 +83,7 @@ impl Mode<'_> {
     }
 }
 
-/// Everything that a text declares.
+/// All declarations of a program, with the syntax of its function bodies and constants.
 #[derive(Default)]
 pub(crate) struct Declared<'a> {
     pub(crate) mode: Mode<'a>,
@@ -89,15 +91,16 @@ pub(crate) struct Declared<'a> {
     pub(crate) bodies: Vec<Body<'a>>,
     pub(crate) constants: BTreeMap<String, Constant<'a>>,
     pub(crate) aliases: BTreeMap<String, &'a syn::ItemType>,
-    /// Traits that the text declares itself.
+    /// The user-defined traits, by name.
     traits: BTreeMap<String, &'a syn::ItemTrait>,
-    /// The learner's types that refer to something, with a lifetime in `<…>`.
+    /// The names of the user-defined types that have lifetime parameters.
     lent: Vec<String>,
-    /// Which of the learner's types have one of these traits: the trait and the type.
+    /// The (trait name, type name) pair of each trait `impl` in the program.
     having: Vec<(String, String)>,
-    /// Types that belong to one function: their names, and from where to where that function's body goes.
+    /// The types declared inside functions: each type's name, and the start and end of the enclosing body.
     inner: Vec<(String, Spot, Spot)>,
-    /// How often generic aliases were expanded. Nested ones double that with each level.
+    /// Counts expansions of generic type aliases, which must be limited because nesting makes them grow
+    /// exponentially.
     expansions: Cell<u32>,
 }
 
@@ -106,7 +109,7 @@ const NO_THREADS: &str =
 const NO_IO: &str =
     "the interpreter has no I/O: print with `println!`, keep data in fields, and send messages";
 
-/// What is not known here, and what may be used instead.
+/// Unsupported names and keywords, each with a suggested alternative.
 const ABSENT: &[(&str, &str)] = &[
     ("u128", "use `u64`"),
     ("i128", "use `i64`"),
@@ -139,25 +142,25 @@ const ABSENT: &[(&str, &str)] = &[
     ("DefaultHasher", "write a function that mixes the numbers, with `wrapping_mul`"),
 ];
 
-/// A fault that says that a word is not known here.
+/// Builds the error for an unsupported name, with a suggested alternative if there is one.
 pub(crate) fn unknown(at: impl Into<Spot>, what: &str) -> Diagnostic {
     let help = ABSENT.iter().find(|(name, _)| *name == what).map_or("", |(_, help)| help);
     Diagnostic::reading(at, format!("`{what}` isn't known here")).help(help)
 }
 
-/// Reads all declarations of a file.
+/// Collects and validates all declarations in a file.
 pub(crate) fn declare<'a>(file: &'a syn::File, mode: Mode<'a>) -> Result<Declared<'a>, Diagnostic> {
     let mut declared = Declared { mode, world: Declarations::new(), ..Declared::default() };
     let mut items: Vec<&Item> = file.items.iter().filter(|item| !is_test(item)).collect();
     declared.take_out(&mut items);
     for item in &items {
         match declared.name(item) {
-            // Nothing can be checked without a type's name.
+            // Checking cannot continue if a type was not registered.
             Err(fault) if matches!(item, Item::Struct(_) | Item::Enum(_)) => return Err(fault),
             named => mode.recover(named, || ())?,
         }
     }
-    // Constants come before what may be as long as one of them.
+    // Declare constants first, since array lengths may refer to them.
     for item in &items {
         if let Item::Const(item) = item {
             declared.constant(&item.ident, None, &item.ty, &item.expr, Scope::default())?;
@@ -180,7 +183,7 @@ pub(crate) fn declare<'a>(file: &'a syn::File, mode: Mode<'a>) -> Result<Declare
     Ok(declared)
 }
 
-/// Whether only tests see this item; `harness` runs those.
+/// Returns whether an item has `#[test]` or `#[cfg(test)]`. Such items are handled by `harness`.
 pub(crate) fn is_test(item: &Item) -> bool {
     let attrs = match item {
         Item::Fn(it) => &it.attrs,
@@ -195,7 +198,7 @@ pub(crate) fn is_test(item: &Item) -> bool {
 }
 
 impl<'a> Declared<'a> {
-    /// First the names, so that types can name one another.
+    /// Registers an item's name. This is the first pass, so that types can refer to each other.
     fn name(&mut self, item: &'a Item) -> Result<(), Diagnostic> {
         match item {
             Item::Struct(item) => self.add_type(&item.ident, &item.generics, &item.attrs, false),
@@ -291,7 +294,7 @@ impl<'a> Declared<'a> {
         }
     }
 
-    /// Then the fields.
+    /// Resolves the fields and variants of a struct or enum, after all type names are registered.
     fn shape(&mut self, item: &'a Item) -> Result<(), Diagnostic> {
         match item {
             Item::Struct(item) => {
@@ -353,7 +356,7 @@ impl<'a> Declared<'a> {
         Ok(Variant { name: name.to_string().into(), kind, number: 0, fields })
     }
 
-    /// Last the signatures.
+    /// Declares the signatures of a function or `impl` block, after all types are resolved.
     fn functions(&mut self, item: &'a Item) -> Result<(), Diagnostic> {
         match item {
             Item::Fn(item) => {
@@ -485,7 +488,7 @@ impl<'a> Declared<'a> {
         let signature = self.signature(sig, &mut scope, Code::Own(self.bodies.len() as u32))?;
         let key = (Name::from(of), signature.name.clone());
         if let Some(first) = self.world.functions.get(&key) {
-            // Each trait, and each `impl` for other type arguments, may have the name again.
+            // Rust allows the same name in different traits, or in `impl`s with different type arguments.
             if first.on != signature.on
                 || self.having.iter().any(|(name, ty)| ty == of && self.may_declare(name, &sig.ident))
             {

@@ -1,4 +1,5 @@
-//! Bounds by a program's own traits, by `From` and by the operator traits, and the members that such a bound gives a type.
+//! Bounds on user-defined traits, `From` and the operator traits, and the methods and associated types that
+//! they provide.
 
 use std::borrow::Cow;
 
@@ -10,10 +11,11 @@ use crate::impls::{EQUALS, operator};
 use crate::library::{Code, Signature};
 use crate::types::{MAX_TYPE_PARTS, Ty, too_large};
 
-/// How many bounds a function may have, with those that supertraits imply.
+/// Maximum number of bounds on a function, including those implied by supertraits.
 const MAX_BOUNDS: usize = 100;
 
-/// The declaration of a standard trait that is treated like one of the program's.
+/// Returns the source declaration of a standard trait that is handled like a user-defined one: `From` or an
+/// operator trait.
 fn standard(name: &str) -> Option<String> {
     let method = name.replace("Assign", "_assign").to_ascii_lowercase();
     let rest = match name {
@@ -37,7 +39,7 @@ fn arguments(segment: &syn::PathSegment) -> Vec<&GenericArgument> {
 }
 
 impl Scope {
-    /// The same with a trait's parameters standing for these types.
+    /// Returns a copy of this scope with the trait's type parameters bound to `args`.
     pub(super) fn within_trait(&self, item: &ItemTrait, args: &[Ty]) -> Self {
         let params = item
             .generics
@@ -47,7 +49,7 @@ impl Scope {
         Self { generics: params.chain(self.generics.iter().cloned()).collect(), ..self.clone() }
     }
 
-    /// The type that a bound such as `Add<Output = T>` gives an associated type.
+    /// Returns the type that a bound such as `Add<Output = T>` assigns to the associated type `member`.
     pub(crate) fn equated(&self, member: &Ty) -> Option<Ty> {
         self.bounds.iter().find_map(|(subject, bound)| match bound {
             Ty::Named(_, args) if bound.is(EQUALS) && subject == member => args.first().cloned(),
@@ -57,7 +59,7 @@ impl Scope {
 }
 
 impl<'a> Declared<'a> {
-    /// The name that `impls` has for a trait as the program writes it.
+    /// Converts a trait name in source code to its internal name in `impls`, such as `std::Add`.
     pub(crate) fn trait_name(&self, written: &str) -> Option<String> {
         if self.traits.contains_key(written) {
             Some(written.to_owned())
@@ -66,7 +68,7 @@ impl<'a> Declared<'a> {
         }
     }
 
-    /// The declaration behind a [`Declared::trait_name`].
+    /// Returns the declaration of a trait, given a name from [`Declared::trait_name`].
     pub(super) fn trait_item(&self, of: &str) -> Cow<'a, ItemTrait> {
         match of.strip_prefix("std::").and_then(standard) {
             Some(source) => Cow::Owned(syn::parse_str(&source).expect("it is a trait")),
@@ -74,7 +76,7 @@ impl<'a> Declared<'a> {
         }
     }
 
-    /// The arguments of a trait for the type `on`, with the defaults of those that are left out.
+    /// Resolves a trait's type arguments for the `Self` type `on`, filling in defaults for omitted ones.
     pub(super) fn trait_args(
         &self,
         item: &ItemTrait,
@@ -97,7 +99,7 @@ impl<'a> Declared<'a> {
         item.generics.type_params().map(read).collect()
     }
 
-    /// Adds `subject: of<…>` to a scope.
+    /// Adds the trait bound `subject: of<…>` to a scope.
     pub(super) fn trait_bound(
         &self,
         subject: &Ty,
@@ -135,7 +137,7 @@ impl<'a> Declared<'a> {
         Ok(())
     }
 
-    /// Adds a bound with its supertraits and the bounds of its associated types.
+    /// Adds a bound to a scope, along with its supertraits and the bounds on its associated types.
     fn add_implied(&self, subject: &Ty, of: &str, args: &[Ty], scope: &mut Scope) -> Result<(), Diagnostic> {
         let (item, bound) = (self.trait_item(of), (subject.clone(), Ty::bound(of, args)));
         if scope.bounds.contains(&bound) {
@@ -145,7 +147,7 @@ impl<'a> Declared<'a> {
             Scope { on: Some(subject.clone()), associated: Vec::new(), ..scope.within_trait(&item, args) };
         inner.bounds.push(bound);
         self.bounds(subject, &item.supertraits, &mut inner)?;
-        // `trait A { type B: A; }` implies bounds without end.
+        // Limit the depth, since `trait A { type B: A; }` implies infinitely many bounds.
         let is_deep = subject.as_member().is_some_and(|(.., types)| types[0].has_member());
         for part in &item.items {
             if let TraitItem::Type(member) = part
@@ -169,7 +171,7 @@ impl<'a> Declared<'a> {
             .any(|part| matches!(part, TraitItem::Type(member) if member.ident == name))
     }
 
-    /// `base::name`, by a bound of the scope or by an `impl`.
+    /// Resolves the associated type `base::name` through a bound in scope or an `impl`.
     fn associated_type(&self, base: &Ty, name: &str, scope: &Scope) -> Option<Ty> {
         let mut bounds = scope
             .bounds
@@ -184,7 +186,7 @@ impl<'a> Declared<'a> {
         own.find_map(|block| block.associated_type(name, &block.arguments(std::slice::from_ref(base))?))
     }
 
-    /// The associated type that a path such as `T::Value` names, if it does.
+    /// Resolves a path such as `T::Value` to an associated type, or returns `None` if it is not one.
     pub(crate) fn associated_path<'p>(
         &self,
         segments: impl IntoIterator<Item = &'p syn::PathSegment>,
@@ -203,7 +205,8 @@ impl<'a> Declared<'a> {
         names.try_fold(member, |base, name| self.associated_type(&base, &name, scope))
     }
 
-    /// A trait's method for any `Self`. Its first bound is the trait.
+    /// Returns the signature of a trait method, generic over `Self`. The signature's first bound is the trait
+    /// itself.
     pub(crate) fn trait_method(&self, of: &str, name: &str) -> Result<Option<Signature>, Diagnostic> {
         let (item, on) = (self.trait_item(of), Ty::Param("Self".into()));
         let sig = item.items.iter().find_map(|part| match part {

@@ -1,4 +1,4 @@
-//! `impl` blocks: their headers, and the functions and constants in them.
+//! Declares `impl` blocks: their headers, functions and constants.
 
 use super::{Declared, Mode, Scope, written};
 use crate::declarations::fill;
@@ -7,7 +7,8 @@ use crate::impls::Impl;
 use crate::types::Ty;
 
 impl<'a> Declared<'a> {
-    /// Collects the headers before any signature, which may name their associated types. Mistakes are reported with the block.
+    /// Registers trait `impl` headers early, since signatures may use their associated types. Errors are
+    /// reported later, when each block is processed.
     pub(super) fn add_impl_headers(&mut self, items: &[&syn::Item]) {
         for item in items {
             if let syn::Item::Impl(item) = item
@@ -18,7 +19,8 @@ impl<'a> Declared<'a> {
         }
     }
 
-    /// The header, if the block implements one of the program's traits, `From` or an operator trait.
+    /// Resolves the header of an `impl` of a user-defined trait, `From` or an operator trait. Returns `None`
+    /// for other blocks.
     fn header(&self, item: &syn::ItemImpl) -> Result<Option<Impl>, Diagnostic> {
         let Some(written) = item.trait_.as_ref().and_then(|(_, path, _)| path.segments.last()) else {
             return Ok(None);
@@ -39,7 +41,8 @@ impl<'a> Declared<'a> {
         };
         let Spot { line, column } = item.impl_token.span.into();
         let owner = match &on {
-            // These functions are found among the type's own, as those that the host calls must be.
+            // Register these functions with the type's inherent ones, where the host looks for the functions
+            // that it calls.
             Ty::Named(name, _)
                 if self.world.is_own(&on) && self.traits.contains_key(&of) && is_only(name) =>
             {
@@ -59,7 +62,7 @@ impl<'a> Declared<'a> {
         }))
     }
 
-    /// Refuses a header that leaves open which `impl` a call means.
+    /// Rejects blanket, orphan and overlapping `impl`s, which could make a call ambiguous.
     fn check_coherence(&self, header: &Impl, at: Spot) -> Result<(), Diagnostic> {
         let (on, of) = (&header.types[0], Ty::named(&header.of, &header.types[1..]));
         if on.is_opaque()
@@ -98,7 +101,7 @@ impl<'a> Declared<'a> {
         }
     }
 
-    /// Whether the trait has an argument other than `Self`.
+    /// Returns whether the implemented trait has a type argument other than `Self`, as in `PartialEq<u64>`.
     fn has_other_operand(&self, item: &syn::ItemImpl, scope: &Scope) -> bool {
         let written = item.trait_.as_ref().and_then(|(_, path, _)| path.segments.last());
         written.and_then(super::types::first_argument).is_some_and(|ty| self.ty(ty, scope).ok() != scope.on)
@@ -128,7 +131,7 @@ impl<'a> Declared<'a> {
         let of = item.trait_.as_ref().and_then(|(_, path, _)| Some(path.segments.last()?.ident.to_string()));
         if let Some(of) = &of {
             match of.as_str() {
-                // It is accepted and never called.
+                // `impl Error` is accepted, but its methods are never called.
                 "Error" => return Ok(()),
                 "Debug" if self.mode.is_lenient() => return Ok(()),
                 "Debug" if !self.traits.contains_key(of) => scope.is_debug = true,

@@ -1,4 +1,4 @@
-//! What a text takes from elsewhere by `use`: whether that is there.
+//! Checks that `use` declarations resolve, and that names outside the prelude are imported.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +11,7 @@ use crate::declarations::Imports;
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::types::Ty;
 
-/// What the modules have from which learners take something.
+/// The known items of the standard library modules that learners commonly import from.
 const MODULES: [(&str, &[&str]); 6] = [
     (
         "std",
@@ -97,7 +97,7 @@ const MODULES: [(&str, &[&str]); 6] = [
     ("rc", &["Rc", "Weak"]),
 ];
 
-/// What has to be taken from a module of the standard library before it can be named.
+/// Standard library types that are not in the prelude, with the module to import each from.
 const TAKEN: [(&str, &str); 6] = [
     ("BTreeMap", "collections"),
     ("BTreeSet", "collections"),
@@ -108,14 +108,14 @@ const TAKEN: [(&str, &str); 6] = [
 ];
 
 impl Declared<'_> {
-    /// Whether a path begins with a name that is there only after `use`.
+    /// Rejects a path that starts with a standard type, such as `HashMap`, that has not been imported.
     pub(crate) fn check_taken(&self, path: &syn::Path, scope: &Scope) -> Result<(), Diagnostic> {
         let Some(first) = path.segments.first() else { return Ok(()) };
         let Some((name, module)) = TAKEN.iter().find(|(name, _)| first.ident == name) else { return Ok(()) };
         self.check_imported(first, name, module, scope)
     }
 
-    /// The same for a path that is known to lead to this type, if that is one of `builtin`.
+    /// Rejects a path to the `builtin` type `ty`, such as `Duration`, if that type has not been imported.
     pub(crate) fn check_builtin(&self, path: &syn::Path, ty: &Ty, scope: &Scope) -> Result<(), Diagnostic> {
         let Some(first) = path.segments.first() else { return Ok(()) };
         match builtin::find(&first.ident.to_string()).filter(|it| ty.is(it.name) && !it.module.is_empty()) {
@@ -136,7 +136,7 @@ impl Declared<'_> {
                 |glob: &String| module.ends_with(&**glob) || glob == "btree_map" && name.ends_with("Entry");
             imports.names.contains_key(name) || imports.globs.iter().any(is_its)
         };
-        // A type within a function may be named by what that function takes.
+        // A type declared inside a function may rely on that function's imports.
         let is_there = is_in(&scope.imports)
             || is_in(&self.world.imports)
             || !self.inner.is_empty()
@@ -149,14 +149,14 @@ impl Declared<'_> {
             .help(format!("write `use std::{module}::{name};` at the top")))
     }
 
-    /// Whether a path leads into the standard library.
+    /// Returns whether a path refers to the standard library, directly or through an import.
     pub(crate) fn is_of_std(&self, path: &syn::Path, scope: &Scope) -> bool {
         let first = path.segments.first().map(|first| first.ident.to_string()).unwrap_or_default();
         let imported = scope.imports.names.get(&first).or_else(|| self.world.imports.names.get(&first));
         matches!(imported.and_then(|full| full.first()).unwrap_or(&first).as_str(), "std" | "core" | "alloc")
     }
 
-    /// Each name is there, and comes once.
+    /// Checks that every top-level import exists and that no name is imported twice.
     pub(super) fn check_imports(&self, items: &[&syn::Item]) -> Result<(), Diagnostic> {
         let mut known: BTreeMap<String, Spot> = BTreeMap::new();
         for item in items {
@@ -202,7 +202,7 @@ impl Declared<'_> {
         }
     }
 
-    /// Whether a word of a path is there, as far as that is known.
+    /// Checks that one segment of a `use` path exists, if its parent's contents are known.
     fn check_word(&self, word: &syn::Ident, before: &[String]) -> Result<(), Diagnostic> {
         let name = word.to_string();
         let fault = |help: String| {

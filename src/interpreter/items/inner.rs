@@ -1,25 +1,25 @@
-//! What a function imports and declares for itself.
+//! Imports and items declared inside function bodies.
 //!
-//! Functions and constants are found through what the function imports. Types are declared with all others, and can only be
-//! named where they were written.
+//! Nested functions and constants are resolved through the enclosing function's imports. Nested types are
+//! registered globally, but can only be named inside the function that declares them.
 
 use syn::{Item, Stmt};
 
 use super::{Declared, Scope};
 use crate::diagnostic::{Diagnostic, Spot};
 
-/// Whether a function may declare this for itself, as a statement of its own body.
+/// Returns whether this kind of item is supported at the top level of a function body.
 pub(crate) fn is_known_within(item: &Item) -> bool {
     matches!(item, Item::Use(_) | Item::Fn(_) | Item::Const(_) | Item::Static(_)) || is_type(item)
 }
 
-/// Whether it is a type or belongs to one.
+/// Returns whether an item is a type definition, type alias or `impl` block.
 fn is_type(item: &Item) -> bool {
     matches!(item, Item::Struct(_) | Item::Enum(_) | Item::Impl(_) | Item::Type(_))
 }
 
 impl<'a> Declared<'a> {
-    /// Adds the types that functions declare for themselves.
+    /// Hoists the types and `impl` blocks declared inside functions into `items`.
     pub(super) fn take_out(&mut self, items: &mut Vec<&'a Item>) {
         let mut place = 0;
         while let Some(item) = items.get(place).copied() {
@@ -46,7 +46,7 @@ impl<'a> Declared<'a> {
                 Item::Struct(item) => Some(&item.ident),
                 Item::Enum(item) => Some(&item.ident),
                 Item::Type(item) => Some(&item.ident),
-                // Functions are declared with the one around them.
+                // Nested functions are declared together with their enclosing function.
                 Item::Fn(inner) => {
                     self.take_out_of(&inner.block, items);
                     continue;
@@ -61,13 +61,13 @@ impl<'a> Declared<'a> {
         }
     }
 
-    /// Whether a type of this name belongs to a function, and this is another one.
+    /// Returns whether `name` refers to a function-local type from outside that function.
     pub(crate) fn is_elsewhere(&self, name: &syn::Ident) -> bool {
         let at = Spot::from(name.span());
         self.inner.iter().any(|(inner, start, end)| name == inner && !(*start..=*end).contains(&at))
     }
 
-    /// What a function imports and declares for itself, as statements of its own body.
+    /// Declares the imports, functions and constants at the top level of a function's body.
     pub(super) fn within(&mut self, place: usize, block: &'a syn::Block) -> Result<(), Diagnostic> {
         let items =
             || block.stmts.iter().filter_map(|it| if let Stmt::Item(it) = it { Some(it) } else { None });

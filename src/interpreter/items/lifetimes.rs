@@ -1,11 +1,11 @@
-//! What the value of a function may refer to, by the lifetimes of its first line.
+//! Determines from the lifetimes in a function's signature what its return value may borrow.
 
 use syn::{FnArg, GenericArgument, GenericParam, PathArguments, ReturnType, Type, TypeParamBound};
 
 use crate::diagnostic::{Diagnostic, Spot};
 use crate::types::Ty;
 
-/// The lifetimes in a type, and the places of references that name none.
+/// The named lifetimes in a type, and the positions of its references with elided lifetimes.
 #[derive(Default)]
 struct Named {
     names: Vec<String>,
@@ -52,7 +52,7 @@ impl Named {
     }
 }
 
-/// Where a type refers to something without saying for how long.
+/// Returns the position of the first reference in `ty` with an elided lifetime.
 pub(super) fn without_name(ty: &Type) -> Option<Spot> {
     let mut named = Named::default();
     named.read(ty);
@@ -65,8 +65,8 @@ fn has_bounds(sig: &syn::Signature) -> bool {
     sig.generics.where_clause.is_some() || sig.generics.params.iter().any(is_bound)
 }
 
-/// For each parameter, one bit for each whose references may be put into what it refers to: into `&mut Vec<&'a T>` those that
-/// are named `'a`.
+/// Returns, for each parameter, a bit mask of the parameters whose references may be stored in it. For
+/// example, `&mut Vec<&'a T>` accepts references with the lifetime `'a`.
 pub(crate) fn takers(sig: &syn::Signature) -> Vec<u32> {
     let all: Vec<Named> = sig.inputs.iter().map(Named::of).collect();
     let takes = |(place, input): (usize, &FnArg)| {
@@ -85,7 +85,7 @@ pub(crate) fn takers(sig: &syn::Signature) -> Vec<u32> {
     sig.inputs.iter().enumerate().map(takes).collect()
 }
 
-/// One bit for each parameter that the value may refer to.
+/// Returns a bit mask of the parameters from which the return value may borrow.
 pub(super) fn lenders(
     sig: &syn::Signature,
     params: &[Ty],
@@ -94,7 +94,7 @@ pub(super) fn lenders(
 ) -> Result<u32, Diagnostic> {
     let lends = |ty: &Ty| matches!(ty, Ty::Ref(..));
     let from_self = has_self && params.first().is_some_and(lends);
-    // The references in a closure's signature have lifetimes of their own.
+    // References in a closure's signature have their own lifetimes.
     let (mut lent, mut outside_closures) = (0, 0);
     params.iter().for_each(|ty| {
         _ = ty.any(&mut |part| {
@@ -132,7 +132,7 @@ pub(super) fn lenders(
     };
     for (place, input) in sig.inputs.iter().enumerate().take(32) {
         let (input_names, is_self) = (Named::of(input), matches!(input, FnArg::Receiver(_)));
-        // What a lifetime of `impl` stands for is in `self`.
+        // A lifetime declared on the `impl` refers to data inside `self`.
         let is_of_impl = |name: &String| {
             is_self && !sig.generics.lifetimes().any(|it| it.lifetime.ident == name) && name != "static"
         };
@@ -143,7 +143,8 @@ pub(super) fn lenders(
     Ok(mask)
 }
 
-/// Whether the value may outlive the borrow of one of its [`lenders`], as that of `fn(&[&'a T]) -> &'a T` does.
+/// Returns whether the result may outlive the outer borrow of one of its [`lenders`], as in
+/// `fn(&[&'a T]) -> &'a T`.
 pub(crate) fn may_lend_less(sig: &syn::Signature, lenders: u32) -> bool {
     let ReturnType::Type(_, ty) = &sig.output else { return false };
     if let Type::ImplTrait(opaque) = &**ty {

@@ -1,4 +1,4 @@
-//! What a type and an `impl` must have: the traits that stand in `derive`, and what a trait asks for.
+//! Validates derived traits, and checks `impl` blocks against their trait's declaration.
 
 use super::{Declared, Scope};
 use crate::declarations::{Type, Variant, fill};
@@ -7,7 +7,7 @@ use crate::impls::Impl;
 use crate::types::{Name, Ty};
 
 impl<'a> Declared<'a> {
-    /// What a trait says for all types, where the `impl` says nothing else.
+    /// Declares the trait's default methods and constants that the `impl` does not override.
     pub(super) fn add_defaults(
         &mut self,
         item: &syn::ItemImpl,
@@ -42,7 +42,7 @@ impl<'a> Declared<'a> {
         Ok(())
     }
 
-    /// Whether a trait has a function of this name.
+    /// Returns whether the trait `of` has a function with this name.
     pub(super) fn may_declare(&self, of: &str, name: &syn::Ident) -> bool {
         let is_it = |part: &syn::TraitItem| matches!(part, syn::TraitItem::Fn(function) if function.sig.ident == *name);
         self.traits.get(of).is_some_and(|own| own.items.iter().any(is_it))
@@ -50,7 +50,7 @@ impl<'a> Declared<'a> {
             || super::written::WRITABLE.iter().any(|(known, method, _)| *known == of && name == method)
     }
 
-    /// The associated types that a trait asks for, as a block defines them.
+    /// Resolves an `impl`'s definitions of the trait's associated types, and checks their bounds.
     pub(super) fn associated(
         &self,
         item: &syn::ItemImpl,
@@ -75,7 +75,7 @@ impl<'a> Declared<'a> {
                 return Err(fault.help("write the type itself where its name stands"));
             }
             let (name, ty) = (own.ident.to_string(), self.ty(&own.ty, scope)?);
-            // That `impl` may stand further down.
+            // The required `impl` may come later in the file.
             let is_written =
                 |of: &str| self.having.iter().any(|(written, owner)| written == of && ty.is(owner));
             let mut bounded =
@@ -92,7 +92,8 @@ impl<'a> Declared<'a> {
         Ok(types)
     }
 
-    /// Whether a block has all that a trait asks for, and nothing else.
+    /// Checks that an `impl` has all required methods of its trait with matching signatures, and no other
+    /// methods.
     pub(super) fn check_complete(
         &self,
         item: &syn::ItemImpl,
@@ -140,7 +141,8 @@ impl<'a> Declared<'a> {
         }
     }
 
-    /// What a function takes and gives, for a type that has the trait.
+    /// Returns a method's parameter and return types, normalised so that the trait's and the `impl`'s
+    /// signatures can be compared.
     fn bare(&self, of: &syn::Signature, outer: &Scope) -> Result<Vec<Ty>, Diagnostic> {
         let mut scope = self.scope(&of.generics, Some(outer))?;
         let mut types = Vec::new();
@@ -161,8 +163,8 @@ impl<'a> Declared<'a> {
         Ok(types.iter().map(|ty| fill(ty, &own, &numbered)).collect())
     }
 
-    /// Refuses types that contain themselves: their values could be nested without end, and so could the calls that
-    /// copy, compare and drop them.
+    /// Rejects recursive types. Their values could nest arbitrarily deep, and so could the calls that clone,
+    /// compare and drop them.
     pub(super) fn check_depth(&self, ty: &Type) -> Result<(), Diagnostic> {
         let mut known: Vec<Name> = Vec::new();
         let mut due = vec![ty.name.clone()];
@@ -174,7 +176,7 @@ impl<'a> Declared<'a> {
                 .into_iter()
                 .flat_map(|own| &own.variants)
                 .flat_map(|variant| &variant.fields);
-            // An associated type may be that of any `impl`.
+            // An associated type may resolve to the definition in any `impl`.
             let defined = self.world.impls.iter().flat_map(|block| {
                 block
                     .associated
@@ -201,7 +203,8 @@ impl<'a> Declared<'a> {
         Ok(())
     }
 
-    /// Derived traits need the same of all fields, and some need one another.
+    /// Checks that a type has the supertraits of its traits, and that its fields implement each derived
+    /// trait.
     pub(super) fn check_traits(&self, ty: &Type) -> Result<(), Diagnostic> {
         const NEEDS: [(&str, &str); 5] = [
             ("Copy", "Clone"),

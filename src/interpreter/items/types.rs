@@ -1,4 +1,4 @@
-//! Types as the text writes them, and type parameters with what is asked of them.
+//! Resolves type syntax, type parameters and their bounds.
 
 use syn::{GenericParam, ReturnType, TypeParamBound, WherePredicate};
 
@@ -9,17 +9,17 @@ use crate::machine::PARTS;
 use crate::text::in_crate;
 use crate::types::{Int, MAX_TYPE_PARTS, Name, Ty, too_large};
 
-/// Traits that every type of the subset has.
+/// Marker traits that every supported type implements.
 const MARKERS: [&str; 3] = ["Send", "Sync", "Unpin"];
 
-/// The `A` of `Trait<A>`.
+/// Returns the first type argument of a path segment, such as `A` in `Trait<A>`.
 pub(super) fn first_argument(segment: &syn::PathSegment) -> Option<&syn::Type> {
     let syn::PathArguments::AngleBracketed(written) = &segment.arguments else { return None };
     if let syn::GenericArgument::Type(ty) = written.args.first()? { Some(ty) } else { None }
 }
 
 impl Declared<'_> {
-    /// Type parameters with what is asked of them.
+    /// Builds a scope that extends `outer` with the type parameters and bounds in `generics`.
     pub(super) fn scope(&self, generics: &syn::Generics, outer: Option<&Scope>) -> Result<Scope, Diagnostic> {
         let mut scope = outer.cloned().unwrap_or_default();
         for param in &generics.params {
@@ -112,7 +112,8 @@ impl Declared<'_> {
         Ok(())
     }
 
-    /// What `impl Fn(u64) -> bool` and `impl Iterator<Item = u64>` stand for.
+    /// Returns the built-in type that represents a closure or iterator bound, such as `Fn(u64) -> bool` or
+    /// `Iterator<Item = u64>`.
     pub(super) fn trait_type(&self, of: &syn::PathSegment, scope: &Scope) -> Result<Option<Ty>, Diagnostic> {
         match (&of.arguments, of.ident.to_string().as_str()) {
             (syn::PathArguments::Parenthesized(args), "Fn" | "FnMut" | "FnOnce") => {
@@ -139,14 +140,14 @@ impl Declared<'_> {
         }
     }
 
-    /// The type of a parameter, where `impl Trait` may stand.
+    /// Resolves the type of a function parameter, where `impl Trait` is allowed.
     pub(super) fn ty_of_param(&self, ty: &syn::Type, scope: &mut Scope) -> Result<Ty, Diagnostic> {
         if let syn::Type::ImplTrait(of) = ty
             && let Some(TypeParamBound::Trait(bound)) = of.bounds.first()
             && let Some(last) = bound.path.segments.last()
             && self.trait_type(last, scope)?.is_none()
         {
-            // A parameter without a name of its own. Two with the same trait are two types.
+            // Create an anonymous type parameter. Two uses of the same trait are distinct types.
             let mut name = Name::from(format!("impl {}", last.ident));
             if scope.generics.iter().any(|(it, _)| *it == name) {
                 name = format!("{name} #{}", scope.generics.len() + 1).into();
@@ -164,7 +165,7 @@ impl Declared<'_> {
         }
     }
 
-    /// Reads a type.
+    /// Resolves a type's syntax to a `Ty`.
     pub(crate) fn ty(&self, ty: &syn::Type, scope: &Scope) -> Result<Ty, Diagnostic> {
         self.mode.recover(self.known_ty(ty, scope), || Ty::named(UNKNOWN, []))
     }
@@ -263,7 +264,7 @@ impl Declared<'_> {
         if let Some(ty) = self.associated_path(&path.segments, scope) {
             return Ok(ty);
         }
-        // `fmt::Result` and `fmt::Error` are not the text's own types of these names.
+        // `fmt::Result` and `fmt::Error` are distinct from user-defined types with those names.
         let module = written_module.or(module).filter(|it| !matches!(&**it, "crate" | "self" | "super"));
         if let Some(module @ ("io" | "fs" | "thread" | "mpsc")) = module.as_deref()
             && self.is_of_std(path, scope)
@@ -339,7 +340,7 @@ impl Declared<'_> {
         Ok(Ty::Named(name.into(), args))
     }
 
-    /// The type that an alias stands for with these arguments.
+    /// Expands a type alias with the given type arguments.
     pub(crate) fn expand(
         &self,
         alias: &syn::ItemType,
@@ -373,7 +374,8 @@ impl Declared<'_> {
         if ty.size(&mut |_| 1) > MAX_TYPE_PARTS { Err(too_large(at)) } else { Ok(ty) }
     }
 
-    /// The constant with this name: that of the function around it, the file's, or the only one of any function.
+    /// Looks up a constant by name: in the enclosing function, then at file level, then in any function if
+    /// the name is unique.
     fn alone(&self, name: &syn::Ident) -> Option<&super::Constant<'_>> {
         let around = self.bodies.iter().rfind(|body| {
             let braces = body.block.brace_token.span;
@@ -392,7 +394,7 @@ impl Declared<'_> {
         self.constants.get(&name).or_else(|| own.next().filter(|_| own.next().is_none()).map(|it| it.1))
     }
 
-    /// The length of an array type.
+    /// Evaluates an array length and checks it against the list size limit.
     pub(crate) fn length(&self, length: &syn::Expr) -> Result<usize, Diagnostic> {
         let items = self.evaluate_length(length, &mut 0)?;
         usize::try_from(items).ok().filter(|items| *items <= PARTS).ok_or_else(|| {
@@ -401,7 +403,8 @@ impl Declared<'_> {
         })
     }
 
-    /// Counts the terms that it has read, because a constant may be defined by itself.
+    /// Evaluates a constant integer expression. `terms` counts the subexpressions visited, to stop at cyclic
+    /// definitions.
     pub(super) fn evaluate_length(&self, length: &syn::Expr, terms: &mut u32) -> Result<u64, Diagnostic> {
         const MAX_TERMS: u32 = 100;
         *terms += 1;
@@ -447,7 +450,7 @@ fn wrong_count(at: Spot, name: &str, expected: usize, written: usize) -> Diagnos
     Diagnostic::reading(at, format!("`{name}` takes {expected} types in `<…>`, and {written} are written"))
 }
 
-/// A closure behind a reference is called as the closure itself.
+/// Builds a reference type. A reference to a closure is represented by the closure type itself.
 fn reference(to: Ty, written: &syn::TypeReference) -> Ty {
     if let Ty::Fn(..) = to { to } else { to.to(written.mutability.is_some()) }
 }

@@ -1,4 +1,5 @@
-//! Hand-written `PartialEq`, `PartialOrd`, `Ord`, `Debug` and `Display`, and the numbers of variants: what changes how a type is ordered or shown.
+//! Manual implementations of `PartialEq`, `PartialOrd`, `Ord`, `Debug` and `Display`, and enum discriminants.
+//! These change how values are compared or formatted.
 
 use super::Declared;
 use crate::builtin::{FORMAT_ERROR, FORMATTER};
@@ -6,7 +7,8 @@ use crate::declarations::{DEBUG, Written};
 use crate::diagnostic::Diagnostic;
 use crate::types::Ty;
 
-/// The traits that may be written by hand: each with its method, and that method's first line.
+/// The comparison and formatting traits that may be implemented manually, as (trait, method, expected
+/// signature).
 pub(super) const WRITABLE: [(&str, &str, &str); 5] = [
     ("PartialEq", "eq", "fn eq(&self, other: &Self) -> bool"),
     ("Debug", "fmt", "fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result"),
@@ -15,13 +17,15 @@ pub(super) const WRITABLE: [(&str, &str, &str); 5] = [
     ("Display", "fmt", "fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result"),
 ];
 
-/// The name under which the functions of an `impl` are declared. `Debug` has its own, since `Display` has a `fmt` too.
+/// Returns the name under which an `impl`'s functions are registered. `Debug` gets a separate name, since
+/// `Display` also has a `fmt`.
 pub(super) fn owner(ty: &str, of: Option<&str>) -> String {
     if of == Some("Debug") { format!("{ty}#Debug") } else { ty.to_owned() }
 }
 
 impl Declared<'_> {
-    /// Gives a type the trait of an `impl` whose functions are declared, if it is one of [`WRITABLE`].
+    /// Validates and registers a manual `impl` of a trait in [`WRITABLE`]. Its functions must already be
+    /// declared.
     pub(super) fn add_written(&mut self, item: &syn::ItemImpl, of: &str, on: &Ty) -> Result<(), Diagnostic> {
         let (Some((_, method, line)), Ty::Named(name, args)) = (WRITABLE.iter().find(|it| it.0 == of), on)
         else {
@@ -79,7 +83,7 @@ impl Declared<'_> {
             let what = format!("conflicting implementations of trait `{of}` for type `{name}`");
             return Err(Diagnostic::reading(at, what).help(format!("take `{of}` out of `derive`")));
         }
-        // Equal keys with different hashes are found or missed by chance.
+        // Equal keys could have different hashes, which would make lookups unpredictable.
         if of == "PartialEq" && own.traits.iter().any(|derived| &**derived == "Hash") {
             return Err(Diagnostic::unsupported(
                 at,
@@ -92,7 +96,7 @@ impl Declared<'_> {
         Ok(())
     }
 
-    /// The number of the variant that follows those which an enum has so far.
+    /// Computes the discriminant of the next variant of an enum.
     pub(super) fn variant_number(
         &self,
         item: &syn::ItemEnum,
