@@ -1,4 +1,4 @@
-//! `grade`: a folder of hand-ins, outside any checkout.
+//! Tests the `grade` command on folders of hand-ins, run from outside the repository.
 
 mod courses;
 
@@ -8,7 +8,7 @@ use std::process::Command;
 
 use super::{Answer, lightcone};
 
-/// A teacher's folder, which is gone again when the test ends.
+/// A temporary folder of lessons and hand-ins, which is deleted on drop.
 struct Folder(PathBuf);
 
 impl Folder {
@@ -48,7 +48,7 @@ fn file(name: &str, lines: &str) -> Vec<u8> {
 
 const RIGHT: &str = "lesson thruster\n- silence+ answer 3";
 
-/// A course of one lesson keeps these tests short.
+/// A course list with a single lesson, which keeps the grading tests fast.
 const THRUSTER: (&str, &[u8]) = ("lessons/course.txt", b"thruster\n");
 
 #[test]
@@ -157,7 +157,7 @@ fn a_file_that_notepad_saved_again_has_the_same_grade() {
     assert_eq!(out.matches(".txt: Zoë\n  points 1 of").count(), 2, "{out}");
 }
 
-/// The names in a report, in its order.
+/// Returns the student names in a grading report, in order.
 fn graded(answer: &Answer) -> Vec<&str> {
     answer.out.lines().filter_map(|line| Some(line.split_once(".txt: ")?.1)).collect()
 }
@@ -201,8 +201,10 @@ fn wildcards_that_no_shell_has_expanded_are_expanded() {
     assert!(none.status == 2 && none.err.contains("*.csv: cannot be read"), "{}", none.err);
 }
 
-/// A class as a platform exports it, zipped by Python's `zipfile`: names in code page 437, in decomposed UTF-8 and with a
-/// backslash, `__MACOSX`, a zip in the zip, a PDF, and one hand-in of version 1.
+/// Reads a sample zip of hand-ins, as a learning platform would export it.
+///
+/// The zip was written by Python's `zipfile`. It has names in code page 437, in decomposed UTF-8 and with a
+/// backslash, as well as `__MACOSX`, a nested zip, a PDF and one version 1 hand-in.
 fn class_zip() -> Vec<u8> {
     fs::read("examples/class.zip").expect("an example")
 }

@@ -1,4 +1,4 @@
-//! Logs from elsewhere, and runs as files for other tools.
+//! Tests importing external logs and exporting runs for other tools.
 
 use std::path::PathBuf;
 
@@ -6,14 +6,14 @@ use serde_json::Value;
 
 use super::{has_fields, json, keys, lightcone, number, refused, rows, word};
 
-/// A file of this test alone.
+/// Writes `text` to a temporary file and returns its path.
 fn file(name: &str, text: &str) -> String {
     let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(format!("import-{name}"));
     std::fs::write(&path, text).expect("the folder for tests can be written to");
     path.to_str().expect("its name is UTF-8").to_owned()
 }
 
-/// A log in which Bob reads what Alice sent.
+/// A valid log in which Bob receives a message from Alice.
 const SOUND: &str =
     "alice {\"alice\":1}\nsends\nbob {\"bob\":1, \"alice\":1}\nreads\ncarol {\"carol\":1}\nsleeps\n";
 
@@ -157,7 +157,8 @@ fn matrix_clocks_are_refused_as_such() {
     {
         refused(&["import", &file("matrix", &log)], &["matrix clocks are not read", "the row"]);
     }
-    // The rows that the advice asks for, and pairs of host and count in the shape of a matrix.
+    // These are accepted: single rows, as the error suggests, and (host, count) pairs that merely look like a
+    // matrix.
     for clocks in [["[1, 0, 0]", "[1, 1, 0]"], ["[[0, 1], [1, 0]]", "[[0, 1], [1, 1]]"]] {
         let report = json(&["import", &file("matrix", &lines(clocks)), "--json"]);
         assert_eq!(["hosts", "events", "edges"].map(|it| number(&report, it)), [2, 2, 1], "{clocks:?}");

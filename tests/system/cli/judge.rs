@@ -1,10 +1,10 @@
-//! `exercise` and `judge`: a learner's file, from the first text to the verdict.
+//! Tests the `exercise` and `judge` commands, from starter code to verdict.
 
 use std::path::PathBuf;
 
 use super::{json, lightcone, refused};
 
-/// A file that is gone again when the test ends.
+/// A temporary file, which is deleted on drop.
 struct Written(PathBuf);
 
 impl Written {

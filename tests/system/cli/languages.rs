@@ -1,4 +1,4 @@
-//! `lint` on a language's folder, and `words`.
+//! Tests the `lint` command on translation folders, and the `words` command.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -7,7 +7,7 @@ use std::path::Path;
 use super::{Answer, lightcone, refused};
 use crate::languages::{catalogue, pseudo};
 
-/// Lints a language's folder that has these files.
+/// Writes `files` to a new translation folder and lints it.
 fn lint(name: &str, files: &[(&str, &str)]) -> Answer {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("languages").join(name);
     let _ = fs::remove_dir_all(&folder);

@@ -1,4 +1,4 @@
-//! Links on the command line: what a session shared is what comes out.
+//! Checks that `run --link` reproduces the session that was shared.
 
 use lightcone::app::{Axis, Link, Model, Msg, Sight, ViewAs};
 use lightcone::base::NodeId;
@@ -7,7 +7,7 @@ use lightcone::sim::Act;
 
 use super::{json, lightcone as run, number, refused, rows, word};
 
-/// A session in which the first letter was dropped and Bob was paused.
+/// Returns a session in which the first message was dropped and Bob was paused.
 fn session() -> Model {
     let mut model = Model::new(scenes::find("crossed-letters").expect("the first scene"));
     while model.engine().in_flight().is_empty() {
@@ -31,7 +31,7 @@ fn a_link_gives_the_run_that_was_shared() {
     assert_eq!(shared["tape"][0]["act"], "drop");
     assert_eq!(shared["tape"][1], serde_json::json!({"after_turn": 2, "act": "pause", "node": 1}));
     assert_eq!(rows(&shared, "messages")[0]["state"], "lost");
-    // Without a number of turns it goes on to the scene's own end, as the page would.
+    // Without `--turns`, the run continues to the end of the scene, as it would in the browser.
     while model.engine().ended().is_none() {
         model.update(Msg::Step);
     }
@@ -59,7 +59,7 @@ fn a_text_shows_what_the_link_s_node_sees() {
         assert!(seen[0].contains("Bob") && seen[0].contains(word), "{}", seen[0]);
         assert!(seen[1].contains("wall clock") && !seen.iter().any(|line| line.contains("true time")));
         assert!(!seen.iter().any(|line| line.contains("dropped") || line.contains("under way")));
-        // Nothing of alice's reached bob, so that either way his own events are all there is.
+        // Nothing from Alice reached Bob, so both views contain only his own events.
         assert!(seen[2..].iter().all(|line| line.contains("Bob · ")), "{seen:?}");
         assert_eq!(seen.len() - 2, trace.events().filter(|&event| trace.node(event) == NodeId(1)).count());
     }
@@ -81,7 +81,7 @@ fn a_run_that_drifted_is_said_and_still_shown() {
     let now = model.trace().hash().short();
     assert!(answer.err.contains("0123abcd") && answer.err.contains(&now), "{}", answer.err);
     assert_eq!(answer.err.lines().count(), 1);
-    // Where the link was made is not reached, so there is nothing to compare.
+    // The run stops before the link's position, so the hashes are not compared.
     assert_eq!(run(&["run", "--link", &link, "--turns", "1"]).err, "");
 }
 

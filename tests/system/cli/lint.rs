@@ -1,4 +1,4 @@
-//! `lint` on files, folders and lists.
+//! Tests the `lint` command on lesson files, folders and course lists.
 
 use std::fs;
 

@@ -1,4 +1,4 @@
-//! The catalogues as the command line lists them.
+//! Tests the `list` command, which prints the catalogues of scenes, faults, presets, clocks and programs.
 
 use super::{has_fields, json, lightcone, number, rows, word};
 

@@ -1,4 +1,4 @@
-//! The fault matrix: the same figures as sweeps, and what is refused.
+//! Tests the `matrix` command: agreement with `sweep`, output formats and invalid arguments.
 
 use serde_json::Value;
 

@@ -1,4 +1,4 @@
-//! `pack`: which course a folder gives, read back from the single file of a made-up site.
+//! Tests the `pack` command by packing a course with a stub site and inspecting the single-file output.
 
 use std::fs;
 use std::path::PathBuf;
@@ -10,7 +10,7 @@ use super::{Answer, lightcone, refused};
 
 const RETRIES: &str = include_str!("../../../examples/retries.md");
 
-/// A site, a teacher's folder `own`, and the place for the output.
+/// A temporary folder that holds a stub site, a teacher's course in `own`, and the output of `pack`.
 struct Desk(PathBuf);
 
 impl Desk {
@@ -43,7 +43,7 @@ impl Desk {
         lightcone(&["pack", "--lessons", &own, "--site", &site, "--zip", &zip, "--html", &html])
     }
 
-    /// The text of a file inside the single file.
+    /// Extracts an embedded file from the packed HTML, or returns `None` if it is not there.
     fn packed(&self, name: &str) -> Option<String> {
         let html = fs::read_to_string(self.0.join("out.html")).expect("the single file");
         let block = html.split("id=\"files\">").nth(1).and_then(|it| it.split("</script>").next());
@@ -153,7 +153,7 @@ fn a_zip_is_dated_by_the_time_of_packing() {
             .args(["pack", "--lessons", &own, "--site", &site, "--zip", &zip])
             .env("SOURCE_DATE_EPOCH", epoch);
         let is_packed = command.output().expect("the binary starts").status.success();
-        // The top seven bits of the first entry's DOS date.
+        // The year is in the top seven bits of the first entry's DOS date.
         is_packed.then(|| 1980 + u32::from(fs::read(&zip).expect("a zip")[13] >> 1))
     };
     assert_eq!([year("1300000000"), year("soon")], [Some(2011), None]);

@@ -1,4 +1,4 @@
-//! Where the output goes, and what happens when it can go no further.
+//! Tests which stream output goes to, and how write errors are handled.
 
 use std::io::Read;
 use std::process::{Command, Stdio};
@@ -16,7 +16,7 @@ fn help_and_version_go_to_stdout() {
 
 #[test]
 fn a_closed_pipe_ends_it_quietly() {
-    // The largest of the scenes writes far more than a pipe holds, so that it must notice.
+    // The largest scene writes far more than a pipe buffer holds, so a write is certain to fail.
     let list = json(&["list", "--json"]);
     let largest = rows(&list, "scenes").iter().max_by_key(|scene| rows(scene, "nodes").len());
     let scene = word(largest.expect("there is a scene"), "id");

@@ -1,4 +1,4 @@
-//! Generated problems as text, pictures and JSON.
+//! Tests the text, SVG and JSON output of the `practice` command.
 
 use serde_json::{Value, json};
 

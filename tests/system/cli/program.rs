@@ -1,4 +1,4 @@
-//! `--program FILE`: a protocol of one's own under `run`, `sweep` and `search`.
+//! Tests `run`, `sweep` and `search` with a user's own protocol, given as `--program FILE`.
 
 use super::{json, lightcone, refused, rows, word};
 

@@ -1,4 +1,5 @@
-//! Bad input, which is refused in one sentence that names place, value and way out.
+//! Checks that invalid input is rejected with one sentence that names the option, the value and how to fix
+//! it.
 
 use std::process::Command;
 

@@ -1,4 +1,4 @@
-//! One run: how far it goes, with which settings, and in which forms it is told.
+//! Tests the `run` command: run length, settings and output formats.
 
 use std::collections::BTreeSet;
 
@@ -109,7 +109,7 @@ fn without_a_form_a_run_is_told_in_a_few_lines() {
     let run = json(&["run", "crossed-letters", "--json"]);
     assert!(answer.out.contains(word(&run, "trace_hash")), "{}", answer.out);
     assert!(rows(&run, "claims").iter().all(|claim| answer.out.contains(word(claim, "says"))));
-    // The link that it ends with is the same run.
+    // The link on the last line reproduces the same run.
     let link = answer.out.lines().last().and_then(|line| line.strip_prefix("link ")).expect("a link");
     let again = lightcone(&["run", "--link", link]);
     assert_eq!((again.out.as_str(), again.err.as_str()), (answer.out.as_str(), ""));
@@ -153,7 +153,7 @@ fn a_figure_is_as_wide_and_as_dark_as_was_asked() {
 fn a_run_until_idle_fails_where_the_scene_ends_first() {
     let mut statuses = BTreeSet::new();
     for scene in scenes() {
-        // What the library says of the same run decides which status is right.
+        // Derive the expected status by simulating the same run through the library.
         let spec = lightcone::scenes::RunSpec::of(lightcone::scenes::find(&scene).expect("it is listed"));
         let mut engine = spec.start();
         let ended = loop {

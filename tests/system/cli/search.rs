@@ -1,4 +1,4 @@
-//! `search`: its counterexamples replay, and its status says whether it found one.
+//! Checks that the counterexamples of `search` replay, and that its exit status says whether it found one.
 
 use serde_json::Value;
 
@@ -78,7 +78,7 @@ fn a_scene_without_a_search_is_refused_with_those_that_have_one() {
 #[test]
 fn every_order_of_a_program_is_searched_within_a_budget() {
     let lock = ["--program", "examples/lock.txt", "--orders", "--moves"];
-    // Ask, grant and hold twice, and the expiry between them: three timers and four messages.
+    // Two lock requests and grants, with an expiry between them: three timers and four messages.
     let report = found(&[&lock[..], &["ring 3"]].concat());
     let example = &report["counterexample"];
     assert_eq!((number(example, "turns"), word(example, "claim")), (7, "always"));

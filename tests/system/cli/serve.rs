@@ -1,4 +1,4 @@
-//! `serve` with a made-up site. `tests/browser/reload.test.mjs` has the real page.
+//! Tests the `serve` command with a stub site. `tests/browser/reload.test.mjs` covers the real page.
 
 use std::fs;
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
@@ -8,12 +8,13 @@ use std::process::{Child, ChildStdout, Command, Stdio};
 
 use super::refused;
 
-/// The program, serving `site` with the lessons of `own`, both in a temporary folder.
+/// A running `lightcone serve` process, and the temporary folder with its site (`site`) and custom lessons
+/// (`own`).
 struct Serving {
     folder: PathBuf,
     process: Child,
     address: String,
-    /// Kept open: a closed pipe ends the program.
+    /// The server's stdout. It is kept open because a closed pipe would stop the server.
     _out: BufReader<ChildStdout>,
 }
 
@@ -46,7 +47,7 @@ impl Serving {
         fs::write(self.folder.join(file), text).expect("a file");
     }
 
-    /// The whole response to a request with this header.
+    /// Sends a GET request with the given header and returns the raw response.
     fn ask(&self, path: &str, header: &str) -> String {
         let mut stream = TcpStream::connect(&self.address).expect("it listens");
         write!(stream, "GET {path} HTTP/1.1\r\n{header}\r\n\r\n").expect("it reads");
@@ -55,7 +56,7 @@ impl Serving {
         answer
     }
 
-    /// The body of the response.
+    /// Sends a GET request and returns the response body.
     fn get(&self, path: &str) -> String {
         self.ask(path, "Accept-Encoding: br").split_once("\r\n\r\n").expect("a head").1.to_owned()
     }

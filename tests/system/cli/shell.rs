@@ -1,4 +1,4 @@
-//! Starts the built program, and reads what it answers.
+//! Helpers that run the `lightcone` binary and inspect its output.
 
 use std::collections::BTreeSet;
 use std::process::Command;
@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 
 use serde_json::Value;
 
-/// What a command answered.
+/// The exit status, stdout and stderr of a command.
 pub struct Answer {
     pub status: i32,
     pub out: String,
@@ -24,7 +24,7 @@ pub fn lightcone(args: &[&str]) -> Answer {
     }
 }
 
-/// What a command printed that must succeed without a word on stderr.
+/// Runs a command, asserts that it succeeds with empty stderr, and parses its output as JSON.
 pub fn json(args: &[&str]) -> Value {
     let answer = lightcone(args);
     assert_eq!((answer.status, answer.err.as_str()), (0, ""), "{args:?}");
@@ -32,7 +32,7 @@ pub fn json(args: &[&str]) -> Value {
     serde_json::from_str(&answer.out).expect("it is JSON")
 }
 
-/// The sentence with which bad input is refused, which names all of `parts`.
+/// Asserts that a command exits with status 2 and a one-line error that contains all of `parts`.
 pub fn refused(args: &[&str], parts: &[&str]) {
     let answer = lightcone(args);
     assert_eq!((answer.status, answer.out.as_str()), (2, ""), "{args:?}: {}", answer.err);
@@ -64,7 +64,8 @@ pub fn keys(object: &Value) -> BTreeSet<&str> {
     object.as_object().expect("an object").keys().map(String::as_str).collect()
 }
 
-/// Whether the row has all these fields. More are allowed, since fields may be added.
+/// Asserts that a JSON object has all the space-separated `fields`. Extra fields are allowed, since releases
+/// may add them.
 pub fn has_fields(row: &Value, fields: &str) {
     let promised: BTreeSet<&str> = fields.split_whitespace().collect();
     let keys = keys(row);

@@ -1,4 +1,5 @@
-//! `grade`: the course and the editions that a hand-in is graded against, and the remarks on it.
+//! Tests which course and lesson editions `grade` uses for a hand-in, and the notes that it adds to the
+//! report.
 
 use std::fs;
 
@@ -8,7 +9,7 @@ use lightcone::app::lesson_file;
 
 use super::{Folder, RIGHT, THRUSTER, file};
 
-/// All six points of the lesson as it was in `9f2a4489`.
+/// Hand-in lines that earn all six points of the `fallacies` lesson in release `9f2a4489`.
 const FALLACIES: &str = "lesson fallacies\n- working+\n- break+ run acts=AQ0DAQABAA\n- delay+ answer 3\n\
     - pay-twice+ run secure=broken\n- retries+ answer 3\n- break-again+ run bandwidth=broken latency=broken\n\
     - remedy+ answer 2\n- >summary+";
@@ -16,7 +17,7 @@ const FALLACIES: &str = "lesson fallacies\n- working+\n- break+ run acts=AQ0DAQA
 const OWN: &str =
     "# Ours\n\n## Twice? {#twice}\n\n- No\n- **Yes**\n\n```run\nscene: thruster\nuntil: the end\n```\n";
 
-/// The line with which a hand-in names the edition of a lesson.
+/// Returns the `edition` line that identifies this version of a lesson in a hand-in file.
 fn edition(id: &str, text: &str) -> String {
     let lesson = lesson_file::read(&format!("{id}.md"), text).expect("a lesson");
     format!("edition {id} {}\n", Tasks::new(lesson.id, &lesson.lesson, &lesson.ids).fingerprint)
@@ -31,7 +32,8 @@ fn has(text: &str, part: &str) {
     assert!(text.contains(part), "no {part:?} in:\n{text}");
 }
 
-/// It fails if a task has changed without a new id. One command grades all, so that a run in several files is replayed once.
+/// Fails if a lesson task changed without getting a new ID. All files are graded by one command, so that runs
+/// they share are replayed only once.
 #[test]
 fn a_perfect_hand_in_of_any_release_is_perfect_without_further_files() {
     let releases = &RELEASES[1..];
@@ -48,7 +50,7 @@ fn a_perfect_hand_in_of_any_release_is_perfect_without_further_files() {
     for ((release, text), row) in releases.iter().zip(&texts).zip(&rows[1..]) {
         let all = text.matches("+ answer ").count() + text.matches("+ run").count();
         let mut wanted = format!("points {all}\nof {all}\nsteps:retired 0\n");
-        // The grades of an older file are those of `--lessons`.
+        // For older files, the fixture's grades only apply with `--lessons`.
         if text.contains("\nedition ") {
             wanted += &fixture(release, "grades");
         }
@@ -61,7 +63,8 @@ fn a_perfect_hand_in_of_any_release_is_perfect_without_further_files() {
     }
 }
 
-/// `d223fa9d` has the same steps in this lesson, and a course of 263 points.
+/// Release `d223fa9d` has the same steps in this lesson, but choosing it would give a course total of 263
+/// points.
 #[test]
 fn a_file_that_names_no_course_is_of_a_release_that_named_none() {
     let whole =
