@@ -52,7 +52,7 @@ const RIGHT: &str = "lesson thruster\n- silence+ answer 3";
 const THRUSTER: (&str, &[u8]) = ("lessons/course.txt", b"thruster\n");
 
 #[test]
-fn the_built_in_course_is_graded_without_a_checkout_and_damaged_files_are_named() {
+fn built_in_course_is_graded_and_damaged_files_are_reported() {
     let whole = fs::read("tests/golden/whole-course.hand-in.txt").expect("a golden file");
     let files = [("cut.txt", &whole[..300]), ("all.txt", &whole), ("photo.txt", b"\x89PNG\r\n\x1a\n\0")];
     let answer = Folder::new("all", &files).grade(&["cut.txt", "all.txt", "photo.txt", "gone.txt", "--csv"]);
@@ -69,7 +69,7 @@ fn the_built_in_course_is_graded_without_a_checkout_and_damaged_files_are_named(
 }
 
 #[test]
-fn a_name_stays_text_in_a_spreadsheet_and_a_terminal() {
+fn student_names_are_escaped_for_spreadsheets_and_terminals() {
     let names = [
         ("=1+1", "\"'=1+1\""),
         ("@SUM(A1)", "\"'@SUM(A1)\""),
@@ -90,7 +90,7 @@ fn a_name_stays_text_in_a_spreadsheet_and_a_terminal() {
 }
 
 #[test]
-fn programs_are_judged_anew_and_a_shown_solution_earns_nothing() {
+fn programs_are_rejudged_and_revealed_solutions_earn_no_points() {
     let quoted =
         |args: &[&str]| lightcone(args).out.lines().map(|line| format!("| {line}\n")).collect::<String>();
     let (right, given) = (quoted(&["exercise", "lamport", "--solution"]), quoted(&["exercise", "lamport"]));
@@ -112,7 +112,7 @@ fn programs_are_judged_anew_and_a_shown_solution_earns_nothing() {
 }
 
 #[test]
-fn a_challenge_is_submitted_again_and_gives_a_point_only_in_a_course_that_lists_it() {
+fn challenge_earns_a_point_only_if_the_course_lists_it() {
     let right = fs::read_to_string("tests/challenges/once/right.txt").expect("a solution");
     let work = file("Ada", &format!("text challenge-once/solve 1\n| {}", right.replace('\n', "\n| ")));
     let folder = Folder::new("challenge", &[("lessons/course.txt", b"challenge-once\n"), ("a.txt", &work)]);
@@ -148,7 +148,7 @@ fn a_teachers_lessons_are_graded_from_their_folder() {
 }
 
 #[test]
-fn a_file_that_notepad_saved_again_has_the_same_grade() {
+fn hand_in_with_bom_crlf_or_utf16_gets_the_same_grade() {
     let text = String::from_utf8(file("Zoë", RIGHT)).expect("UTF-8").replace('\n', " \r\n");
     let utf_16: Vec<u8> = format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect();
     let marked = format!("\u{feff}{text}");
@@ -163,7 +163,7 @@ fn graded(answer: &Answer) -> Vec<&str> {
 }
 
 #[test]
-fn a_folder_is_graded_with_its_subfolders_and_no_file_is_left_out_in_silence() {
+fn folders_are_graded_recursively_and_skipped_files_are_reported() {
     let files = [
         THRUSTER,
         ("class/bob_17/b.hand-in (1).txt", &file("Bob", RIGHT)),
@@ -183,7 +183,7 @@ fn a_folder_is_graded_with_its_subfolders_and_no_file_is_left_out_in_silence() {
 }
 
 #[test]
-fn wildcards_that_no_shell_has_expanded_are_expanded() {
+fn wildcards_are_expanded_without_a_shell() {
     let [ada, bob, eve] = ["Ada", "Bob", "Eve"].map(|name| file(name, RIGHT));
     let files = [THRUSTER, ("b.txt", &bob), ("a.txt", &ada), (".a.txt", &eve), ("week [1]/eve.txt", &eve)];
     let folder = Folder::new("wildcards", &files);
@@ -247,7 +247,7 @@ fn a_zip_is_graded_with_student_numbers_and_first_answers() {
 }
 
 #[test]
-fn a_damaged_zip_or_entry_and_an_oversized_file_are_named_and_the_others_are_graded() {
+fn damaged_or_oversized_files_are_reported_and_the_rest_graded() {
     let (whole, name) = (class_zip(), b"101/week-1.hand-in.txt");
     let mut changed = whole.clone();
     changed[whole.windows(name.len()).position(|it| it == name).expect("an entry") + name.len() + 20] ^= 0xff;

@@ -21,7 +21,7 @@ const FIELDS: &str =
     "name hosts events edges ordered_pairs concurrent_pairs longest_chain unparsed_lines gaps errors";
 
 #[test]
-fn a_sound_log_is_counted() {
+fn valid_log_reports_its_statistics() {
     let report = json(&["import", &file("sound", SOUND), "--json"]);
     assert_eq!(keys(&report).len(), FIELDS.split(' ').count(), "{report}");
     has_fields(&report, FIELDS);
@@ -35,7 +35,7 @@ fn a_sound_log_is_counted() {
 }
 
 #[test]
-fn errors_and_lines_left_out_are_told() {
+fn errors_and_skipped_lines_are_reported() {
     let log = file("errors", &format!("# junk\n{SOUND}bob {{\"bob\":2}}\nforgets\n"));
     let answer = lightcone(&["import", &log, "--json"]);
     assert_eq!(answer.status, 1);
@@ -68,7 +68,7 @@ fn executions_are_listed_or_chosen() {
 }
 
 #[test]
-fn fields_of_objects_are_named() {
+fn fields_option_maps_custom_json_field_names() {
     let log = file(
         "objects",
         "{\"who\":\"a\",\"v\":{\"a\":1},\"it\":\"x\"}\n{\"who\":\"b\",\"v\":{\"b\":1,\"a\":1},\"it\":\"y\"}\n",
@@ -81,7 +81,7 @@ fn fields_of_objects_are_named() {
 }
 
 #[test]
-fn what_cannot_be_read_is_refused() {
+fn unreadable_files_and_invalid_regexes_are_rejected() {
     refused(&["import", "no/such/file"], &["no/such/file", "cannot be read"]);
     refused(&["import", &file("empty", "")], &["no event"]);
     let log = file("refused", SOUND);
@@ -92,7 +92,7 @@ fn what_cannot_be_read_is_refused() {
 }
 
 #[test]
-fn a_run_is_written_for_mermaid() {
+fn run_exports_to_mermaid() {
     let out = file("letters.mmd", "");
     assert_eq!(lightcone(&["run", "crossed-letters", "--mermaid", &out]).status, 0);
     let text = std::fs::read_to_string(&out).expect("it was written");
@@ -102,7 +102,7 @@ fn a_run_is_written_for_mermaid() {
 }
 
 #[test]
-fn a_log_is_written_as_a_run_and_read_back() {
+fn log_round_trips_through_the_run_format() {
     let junk = format!("# junk\n{SOUND}bob {{\"bob\":3}}\nforgets\n");
     for (name, text, status) in [("plain", SOUND, 0), ("wrong", &junk, 1)] {
         let (log, run) = (file(&format!("{name}.log"), text), file(&format!("{name}.json"), ""));
@@ -121,7 +121,7 @@ fn a_log_is_written_as_a_run_and_read_back() {
 }
 
 #[test]
-fn a_log_is_written_for_others() {
+fn log_exports_to_shiviz_and_mermaid() {
     let (log, out) = (file("others", SOUND), file("others.out", ""));
     let written = |option: &str| {
         assert_eq!(lightcone(&["import", &log, option, &out]).status, 0, "{option}");
@@ -139,13 +139,13 @@ fn a_log_is_written_for_others() {
 }
 
 #[test]
-fn a_clock_of_an_unknown_shape_is_not_called_missing() {
+fn malformed_clock_is_not_reported_as_missing() {
     let log = file("nested", &"{\"host\":\"S\",\"clock\":[[[\"S\",\"1\"],1]]}\n".repeat(2));
     refused(&["import", &log], &["line 1", "is no vector clock; one looks like"]);
 }
 
 #[test]
-fn matrix_clocks_are_refused_as_such() {
+fn matrix_clocks_are_rejected_with_a_specific_error() {
     let lines = |[one, other]: [&str; 2]| format!("Node 0 posts, clock {one}\nNode 1 hears, clock {other}\n");
     let objects = |[one, other]: [&str; 2]| {
         format!("{{\"host\":\"a\",\"clock\":{one}}}\n{{\"host\":\"b\",\"clock\":{other}}}\n")

@@ -26,7 +26,7 @@ impl Drop for Written {
 }
 
 #[test]
-fn the_given_text_is_not_written_yet_and_its_solution_is_right() {
+fn starter_code_fails_and_reference_solution_passes() {
     for id in ["lamport", "vector", "causal", "lease", "elector"] {
         let given = Written::new(&format!("{id}.rs"), &lightcone(&["exercise", id]).out);
         let answer = lightcone(&["judge", given.path(), "--seeds", "0..20"]);
@@ -41,7 +41,7 @@ fn the_given_text_is_not_written_yet_and_its_solution_is_right() {
 }
 
 #[test]
-fn a_mistake_is_answered_with_the_smallest_run() {
+fn buggy_solution_gets_a_minimal_counterexample() {
     let text = lightcone(&["exercise", "lamport", "--solution"]).out.replace("max(seen) + 1", "max(seen)");
     let file = Written::new("wrong.rs", &text);
     let answer = lightcone(&["judge", file.path()]);
@@ -59,7 +59,7 @@ fn a_mistake_is_answered_with_the_smallest_run() {
 }
 
 #[test]
-fn what_cannot_be_read_is_refused_with_its_place() {
+fn compile_errors_and_bad_arguments_are_reported() {
     let text = lightcone(&["exercise", "lamport", "--solution"]).out.replace("self.time += 1", "time += 1");
     let file = Written::new("refused.rs", &text);
     let answer = lightcone(&["judge", file.path()]);
@@ -76,7 +76,7 @@ fn what_cannot_be_read_is_refused_with_its_place() {
 }
 
 #[test]
-fn printed_lines_and_tests_are_told_and_leave_the_status_alone() {
+fn learner_prints_and_tests_are_shown_without_affecting_exit_status() {
     let text = lightcone(&["exercise", "lamport", "--solution"]).out.replace("max(seen)", "max(dbg!(seen))");
     let file = Written::new("printing.rs", &format!("{text}#[test] fn mine() {{ assert!(false); }}"));
     let answer = lightcone(&["judge", file.path(), "--seeds", "0..5"]);

@@ -65,7 +65,7 @@ fn missing_and_unknown_texts_and_wrong_placeholders_are_listed() {
 }
 
 #[test]
-fn a_lesson_must_keep_the_steps_answers_and_runs_of_its_original() {
+fn translated_lesson_must_keep_the_original_steps_answers_and_runs() {
     let original = fs::read_to_string("www/lessons/thruster.md").expect("a lesson");
     let words = Vec::from_iter(BTreeSet::from_iter(catalogue().lines())).join("\n");
     let changed = |from: &str, to: &str| {
@@ -86,7 +86,7 @@ fn a_lesson_must_keep_the_steps_answers_and_runs_of_its_original() {
 }
 
 #[test]
-fn a_lessons_lines_are_few_and_lint_says_which_of_them_are_lacking_before_it_ends_with_the_errors() {
+fn words_lists_the_strings_of_a_lesson_and_lint_reports_missing_ones() {
     let words = lightcone(&["words", "examples/retries.md"]).out;
     let lines = || words.lines().filter(|line| !line.starts_with('#') && !line.is_empty());
     let all = catalogue();
@@ -120,6 +120,6 @@ fn a_lessons_lines_are_few_and_lint_says_which_of_them_are_lacking_before_it_end
 }
 
 #[test]
-fn the_lines_of_a_duel_include_its_controls() {
+fn strings_of_a_duel_lesson_include_its_button_labels() {
     assert_says(&lightcone(&["words", "examples/duel.md"]), &[": Let the network try"]);
 }

@@ -41,7 +41,7 @@ fn a_link_gives_the_run_that_was_shared() {
 }
 
 #[test]
-fn a_text_shows_what_the_link_s_node_sees() {
+fn text_output_uses_the_observer_stored_in_the_link() {
     let lines = |sight: Option<Sight>, axis: Axis| -> Vec<String> {
         let mut link = session().link();
         link.view.view_as = sight.map_or(ViewAs::Outside, |sight| ViewAs::Node(NodeId(1), sight));
@@ -66,14 +66,14 @@ fn a_text_shows_what_the_link_s_node_sees() {
 }
 
 #[test]
-fn a_whole_address_will_do_as_a_link() {
+fn link_option_accepts_a_full_url() {
     let link = session().link().write();
     let address = format!("https://course.example/lightcone/{link}");
     assert_eq!(run(&["run", "--link", &address]).out, run(&["run", "--link", &link]).out);
 }
 
 #[test]
-fn a_run_that_drifted_is_said_and_still_shown() {
+fn hash_mismatch_warns_but_still_prints_the_run() {
     let model = session();
     let link = Link { hash: "0123abcd".to_owned(), ..model.link() }.write();
     let answer = run(&["run", "--link", &link]);
@@ -86,7 +86,7 @@ fn a_run_that_drifted_is_said_and_still_shown() {
 }
 
 #[test]
-fn an_act_whose_target_does_not_exist_is_refused() {
+fn link_with_an_impossible_action_is_rejected() {
     let mut link = session().link();
     let mut actions = link.spec.tape.actions().to_vec();
     actions[1].act = Act::Resume(NodeId(1));
@@ -95,7 +95,7 @@ fn an_act_whose_target_does_not_exist_is_refused() {
 }
 
 #[test]
-fn acts_that_never_have_their_turn_are_said() {
+fn actions_after_the_end_of_the_run_produce_a_warning() {
     let mut link = session().link();
     let mut actions = link.spec.tape.actions().to_vec();
     actions[1].after_turn = 1_000;

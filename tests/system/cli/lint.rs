@@ -5,7 +5,7 @@ use std::fs;
 use super::{lightcone, refused};
 
 #[test]
-fn a_site_is_linted_by_file_by_folder_and_by_list() {
+fn lint_accepts_a_file_a_folder_or_a_course_list() {
     let site = std::env::temp_dir().join(format!("lightcone-lint-{}", std::process::id()));
     fs::create_dir_all(site.join("lessons")).expect("a folder");
     let write = |name: &str, bytes: &[u8]| fs::write(site.join(name), bytes).expect("a file");

@@ -28,7 +28,7 @@ fn the_list_has_every_catalogue_and_every_dial() {
 }
 
 #[test]
-fn a_scene_is_listed_in_the_names_that_the_page_shows() {
+fn scene_listing_uses_display_names() {
     let (list, text) = (json(&["list", "addresses", "--json"]), lightcone(&["list", "addresses"]).out);
     for (table, written) in
         [("nodes", "Carol"), ("events", "send \"lookup\" at Bob"), ("dials", "addresses.ttl = 5 s")]

@@ -8,7 +8,7 @@ const TWO: [&str; 8] =
     ["--row", "calls-naive", "--row", "replicas", "--column", "reliable", "--column", "topology+crashes"];
 
 #[test]
-fn a_cell_counts_what_a_sweep_counts() {
+fn matrix_cell_matches_the_equivalent_sweep() {
     let report = json(&[&["matrix", "--json", "--seeds", "5..45"], &TWO[..]].concat());
     assert_eq!(report["columns"], serde_json::json!(["reliable", "topology+crashes"]));
     assert_eq!((number(&report, "runs"), &report["seeds"]), (40, &serde_json::json!(["5", "45"])));
@@ -41,7 +41,7 @@ fn a_cell_counts_what_a_sweep_counts() {
 }
 
 #[test]
-fn a_row_and_a_column_for_each_known_thing_and_the_pairs_on_demand() {
+fn matrix_has_one_column_per_fault_or_fault_pair() {
     let report = json(&["matrix", "--json", "--seeds", "0..1"]);
     let columns = rows(&report, "columns").len();
     let faults = lightcone::faults::ALL.len();
@@ -56,7 +56,7 @@ fn a_row_and_a_column_for_each_known_thing_and_the_pairs_on_demand() {
 }
 
 #[test]
-fn a_matrix_is_drawn_in_both_themes_with_its_figures_as_text() {
+fn matrix_svg_shows_percentages_in_both_themes() {
     let file = std::env::temp_dir().join(format!("lightcone-matrix-{}.svg", std::process::id()));
     let path = file.to_str().expect("the path is text");
     for theme in ["light", "dark"] {
@@ -72,7 +72,7 @@ fn a_matrix_is_drawn_in_both_themes_with_its_figures_as_text() {
 }
 
 #[test]
-fn what_cannot_be_counted_is_refused() {
+fn invalid_matrix_arguments_are_rejected() {
     refused(&["matrix", "--row", "nobody"], &["--row", "\"nobody\"", "calls-naive"]);
     refused(&["matrix", "--column", "gravity"], &["--column", "\"gravity\"", "reliable"]);
     refused(&["matrix", "--column", "reliable+reliable"], &["--column", "twice"]);

@@ -65,7 +65,7 @@ impl Drop for Desk {
 }
 
 #[test]
-fn a_list_chooses_the_lessons_and_gives_the_title() {
+fn course_list_selects_the_lessons_and_title() {
     let list = "\u{feff}Title: Week #3 \r\nghost\r\n[C# & more]\r\nÜbung 3.md # ours\r\n";
     let desk =
         Desk::new("list", &[("course.txt", list), ("lessons/Übung 3.md", RETRIES), ("lessons/exam.md", "")]);
@@ -84,7 +84,7 @@ fn a_list_chooses_the_lessons_and_gives_the_title() {
 }
 
 #[test]
-fn an_assignments_csv_has_the_exercises_that_were_set_or_handed_in() {
+fn assignment_csv_has_columns_for_assigned_or_submitted_exercises() {
     let columns = |list: &str, work: &str| {
         let desk = Desk::new("columns", &[("course.txt", list)]);
         desk.save("a.hand-in.txt", &format!("lightcone-hand-in 1\nname Ada\n{work}end\n"));
@@ -100,14 +100,14 @@ fn an_assignments_csv_has_the_exercises_that_were_set_or_handed_in() {
 }
 
 #[test]
-fn without_a_list_the_course_is_the_folders_lessons() {
+fn course_defaults_to_all_lessons_in_the_folder() {
     let desk = Desk::new("folder", &[("b.md", RETRIES), ("a.md.txt", RETRIES), ("README.md", "")]);
     assert_eq!(desk.pack().status, 0);
     assert_eq!(desk.packed("course.txt").as_deref(), Some("title: Lightcone\na\nb\n"));
 }
 
 #[test]
-fn an_error_in_a_lesson_or_the_list_is_named_and_nothing_is_written() {
+fn lint_errors_are_reported_and_nothing_is_written() {
     let wrong = RETRIES.replace("until: decide", "till: decide");
     let desk = Desk::new(
         "errors",
@@ -121,7 +121,7 @@ fn an_error_in_a_lesson_or_the_list_is_named_and_nothing_is_written() {
 }
 
 #[test]
-fn what_cannot_be_packed_is_refused_with_the_way_out() {
+fn invalid_pack_input_is_rejected_with_a_hint() {
     let desk = Desk::new("refused", &[]);
     let refusal = |part: &str| {
         let answer = desk.pack();
@@ -144,7 +144,7 @@ fn what_cannot_be_packed_is_refused_with_the_way_out() {
 }
 
 #[test]
-fn a_zip_is_dated_by_the_time_of_packing() {
+fn zip_is_dated_by_source_date_epoch_or_the_current_time() {
     let desk = Desk::new("dates", &[("course.txt", "ghost")]);
     let [own, site, zip] = ["own", "site", "out.zip"].map(|name| desk.path(name));
     let year = |epoch: &str| {

@@ -15,7 +15,7 @@ fn help_and_version_go_to_stdout() {
 }
 
 #[test]
-fn a_closed_pipe_ends_it_quietly() {
+fn broken_pipe_exits_quietly() {
     // The largest scene writes far more than a pipe buffer holds, so a write is certain to fail.
     let list = json(&["list", "--json"]);
     let largest = rows(&list, "scenes").iter().max_by_key(|scene| rows(scene, "nodes").len());
@@ -38,7 +38,7 @@ fn a_closed_pipe_ends_it_quietly() {
 
 #[cfg(target_os = "linux")]
 #[test]
-fn a_full_disk_is_said() {
+fn full_disk_is_reported() {
     let full = std::fs::OpenOptions::new().write(true).open("/dev/full").expect("every Linux has it");
     let output = Command::new(env!("CARGO_BIN_EXE_lightcone")).args(["list", "--json"]).stdout(full).output();
     let output = output.expect("the binary starts");
@@ -48,7 +48,7 @@ fn a_full_disk_is_said() {
 
 #[cfg(target_os = "linux")]
 #[test]
-fn a_closed_stderr_is_no_reason_to_fall_over() {
+fn unwritable_stderr_does_not_panic() {
     let full = std::fs::OpenOptions::new().write(true).open("/dev/full").expect("every Linux has it");
     let output = Command::new(env!("CARGO_BIN_EXE_lightcone")).args(["run", "nowhere"]).stderr(full).output();
     assert_eq!(output.expect("the binary starts").status.code(), Some(2));

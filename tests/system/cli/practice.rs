@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::{lightcone, refused};
 
 #[test]
-fn the_vectors_of_the_json_follow_from_its_events_and_messages() {
+fn vector_answers_match_the_events_and_messages_in_the_json() {
     let printed = lightcone(&["practice", "vector", "--seed", "4711", "--size", "large", "--json"]).out;
     let problem: Value = serde_json::from_str(&printed).expect("it is JSON");
     let list = |name: &str| problem[name].as_array().expect("a list").iter();
@@ -34,7 +34,7 @@ fn list(value: &Value) -> &[Value] {
 }
 
 #[test]
-fn the_json_of_logs_and_histories_holds_what_their_answers_follow_from() {
+fn raft_and_history_answers_can_be_derived_from_the_json() {
     for seed in 1..=6 {
         let problem = json_of("raft-logs", seed);
         let rank = |log: &Value| (list(log).last().and_then(Value::as_u64), list(log).len());
@@ -61,7 +61,7 @@ fn the_json_of_logs_and_histories_holds_what_their_answers_follow_from() {
 }
 
 #[test]
-fn a_broadcast_reaches_its_sender_and_a_held_multicast_does_not() {
+fn broadcast_problems_include_self_delivery_but_holdback_problems_do_not() {
     for (kind, sends, copies) in [("broadcast", 3, 3), ("holdback", 4, 2)] {
         let problem = json_of(kind, 1);
         assert_eq!(["events", "messages"].map(|name| list(&problem[name]).len()), [12, sends * copies]);
@@ -69,7 +69,7 @@ fn a_broadcast_reaches_its_sender_and_a_held_multicast_does_not() {
 }
 
 #[test]
-fn only_the_key_gives_the_arrows_away() {
+fn solution_arrows_appear_only_with_the_key_flag() {
     let file = format!("{}/practice.svg", env!("CARGO_TARGET_TMPDIR"));
     for (more, arrows) in [(&[][..], 0), (&["--key"], 4)] {
         let answer = lightcone(&[&["practice", "arrows", "--svg", &file], more].concat());

@@ -11,7 +11,7 @@ fn file(name: &str, bytes: &[u8]) -> String {
 }
 
 #[test]
-fn a_run_of_a_file_is_the_run_of_its_link() {
+fn program_file_and_its_link_produce_the_same_run() {
     let run = json(&["run", "--program", LOCK, "--json"]);
     assert_eq!(word(&run, "program"), std::fs::read_to_string(LOCK).expect("the example"));
     let windows = format!("\u{feff}{}", word(&run, "program").replace('\n', "\r\n"));
@@ -23,7 +23,7 @@ fn a_run_of_a_file_is_the_run_of_its_link() {
 }
 
 #[test]
-fn a_search_gives_a_link_that_fails() {
+fn search_prints_a_link_that_reproduces_the_failure() {
     let answer = lightcone(&["search", "--program", LOCK, "--json"]);
     let report: serde_json::Value = serde_json::from_str(&answer.out).expect("it is JSON");
     assert_eq!((answer.status, word(&report["counterexample"], "claim")), (1, "always"));
@@ -53,7 +53,7 @@ fn a_search_gives_a_link_that_fails() {
 }
 
 #[test]
-fn all_steps_has_the_prints_and_the_lines_that_ran_in_part() {
+fn all_steps_flag_shows_prints_and_partially_executed_lines() {
     let text = std::fs::read_to_string(LOCK).expect("the example");
     let text = text.replace(
         "self.holds = true;",
@@ -64,7 +64,7 @@ fn all_steps_has_the_prints_and_the_lines_that_ran_in_part() {
 }
 
 #[test]
-fn a_bad_file_is_refused_with_its_line() {
+fn invalid_program_is_rejected_with_a_line_number() {
     let text = std::fs::read_to_string(LOCK).expect("the example");
     let typo = file("typo.rs", text.replace("self.holds = true", "self.hold = true").as_bytes());
     for command in ["run", "sweep", "search"] {

@@ -6,7 +6,7 @@ use std::process::Command;
 use super::refused;
 
 #[test]
-fn bad_input_is_refused_with_place_value_and_way_out() {
+fn argument_errors_name_the_option_value_and_fix() {
     let scene = "crossed-letters";
     refused(&[], &["list", "run", "claims"]);
     refused(&["walk"], &["walk", "--help"]);
@@ -47,7 +47,7 @@ fn bad_input_is_refused_with_place_value_and_way_out() {
 }
 
 #[test]
-fn a_file_that_cannot_be_written_is_named() {
+fn unwritable_output_path_is_reported() {
     let nowhere = std::env::temp_dir().join("no-such-folder-of-lightcone").join("figure.svg");
     let nowhere = nowhere.to_str().expect("the path is text");
     refused(&["run", "crossed-letters", "--svg", nowhere], &["--svg", nowhere, "folder"]);
@@ -55,7 +55,7 @@ fn a_file_that_cannot_be_written_is_named() {
 }
 
 #[test]
-fn a_figure_of_no_possible_form_is_refused() {
+fn invalid_svg_options_are_rejected() {
     let figure = |option, value| ["run", "crossed-letters", "--svg", "never-written.svg", option, value];
     for width in ["319", "10001", "-640", "6.4", "wide", ""] {
         refused(&figure("--width", width), &["--width", &format!("{width:?}"), "320 to 10000"]);
@@ -101,7 +101,7 @@ fn a_broken_link_is_refused_with_a_reason() {
 
 #[cfg(unix)]
 #[test]
-fn arguments_that_are_no_text_are_refused() {
+fn non_utf8_arguments_are_rejected() {
     use std::os::unix::ffi::OsStrExt;
     let garbled = std::ffi::OsStr::from_bytes(b"crossed\xff");
     let output = Command::new(env!("CARGO_BIN_EXE_lightcone")).arg("run").arg(garbled).output();

@@ -8,7 +8,7 @@ use serde_json::Value;
 use super::{json, lightcone, number, rows, scenes, word};
 
 #[test]
-fn the_same_run_is_printed_the_same_and_a_longer_one_begins_with_it() {
+fn output_is_deterministic_and_a_shorter_run_is_a_prefix() {
     let scene = &scenes()[0];
     let args = |turns| ["run", scene, "--seed", "5", "--turns", turns, "--json"];
     assert_eq!(lightcone(&args("4")).out, lightcone(&args("4")).out);
@@ -18,7 +18,7 @@ fn the_same_run_is_printed_the_same_and_a_longer_one_begins_with_it() {
 }
 
 #[test]
-fn a_seed_keeps_all_its_digits() {
+fn largest_seed_is_exported_without_precision_loss() {
     let seed = "18446744073709551615";
     let run = json(&["run", &scenes()[0], "--seed", seed, "--json"]);
     assert_eq!(run["seed"], seed);
@@ -39,7 +39,7 @@ fn a_dial_takes_a_unit_and_a_bare_number_is_not_scaled() {
 }
 
 #[test]
-fn settings_are_those_that_were_asked_for() {
+fn assume_and_dial_options_are_applied() {
     let list = json(&["list", "--json"]);
     let scene = &rows(&list, "scenes")[0];
     let (id, mut names) = (word(scene, "id"), Vec::new());
@@ -60,7 +60,7 @@ fn settings_are_those_that_were_asked_for() {
 }
 
 #[test]
-fn a_preset_is_its_dials_and_gives_way_to_what_is_asked_for() {
+fn preset_applies_its_settings_unless_overridden() {
     let list = json(&["list", "--json"]);
     for preset in rows(&list, "presets") {
         let hash = |args: &[&str]| {
@@ -89,7 +89,7 @@ fn a_preset_is_its_dials_and_gives_way_to_what_is_asked_for() {
 }
 
 #[test]
-fn breaking_an_assumption_shows_in_the_fates() {
+fn enabled_fault_is_recorded_in_message_fates() {
     let run = |held: &str| {
         let assume = format!("reliable={held}");
         json(&["run", "crossed-letters", "--assume", &assume, "--dial", "reliable.loss=1000000", "--json"])
@@ -103,7 +103,7 @@ fn breaking_an_assumption_shows_in_the_fates() {
 }
 
 #[test]
-fn without_a_form_a_run_is_told_in_a_few_lines() {
+fn default_output_is_a_summary_with_a_link() {
     let answer = lightcone(&["run", "crossed-letters"]);
     assert_eq!((answer.status, answer.err.as_str()), (0, ""));
     let run = json(&["run", "crossed-letters", "--json"]);
@@ -116,7 +116,7 @@ fn without_a_form_a_run_is_told_in_a_few_lines() {
 }
 
 #[test]
-fn a_terminal_gets_one_event_a_line() {
+fn text_output_prints_one_event_per_line() {
     let answer = lightcone(&["run", "crossed-letters", "--text"]);
     assert_eq!((answer.status, answer.err.as_str()), (0, ""));
     let run = json(&["run", "crossed-letters", "--json"]);
@@ -129,7 +129,7 @@ fn a_terminal_gets_one_event_a_line() {
 }
 
 #[test]
-fn a_figure_is_as_wide_and_as_dark_as_was_asked() {
+fn svg_uses_the_requested_width_and_theme() {
     let folder = std::env::temp_dir().join(format!("lightcone-forms-{}", std::process::id()));
     std::fs::create_dir_all(&folder).expect("the folder for temporary files can be written to");
     let file = folder.join("letters.svg");
@@ -150,7 +150,7 @@ fn a_figure_is_as_wide_and_as_dark_as_was_asked() {
 }
 
 #[test]
-fn a_run_until_idle_fails_where_the_scene_ends_first() {
+fn until_idle_fails_if_the_scene_ends_before_going_idle() {
     let mut statuses = BTreeSet::new();
     for scene in scenes() {
         // Derive the expected status by simulating the same run through the library.
@@ -171,7 +171,7 @@ fn a_run_until_idle_fails_where_the_scene_ends_first() {
 }
 
 #[test]
-fn more_turns_than_there_are_is_said_and_is_no_failure() {
+fn requesting_too_many_turns_only_warns() {
     let answer = lightcone(&["run", "crossed-letters", "--turns", "1000000", "--json"]);
     assert_eq!(answer.status, 0);
     assert_eq!(answer.err.lines().count(), 1, "{}", answer.err);

@@ -31,7 +31,7 @@ fn the_link_of_a_counterexample_replays_to_the_broken_claim() {
 }
 
 #[test]
-fn a_person_gets_the_run_a_link_and_a_figure() {
+fn text_output_describes_the_counterexample_with_a_link_and_svg() {
     let file = std::env::temp_dir().join(format!("lightcone-search-{}.svg", std::process::id()));
     let args = ["antarctica", "--dial", "antarctica.votes=memory"];
     let answer = lightcone(&[&["search", "--svg", file.to_str().expect("text")], &args[..]].concat());
@@ -45,7 +45,7 @@ fn a_person_gets_the_run_a_link_and_a_figure() {
 }
 
 #[test]
-fn a_search_that_skips_orders_is_narrated_and_claims_no_minimum() {
+fn non_exhaustive_search_does_not_claim_a_shortest_counterexample() {
     let args = ["raft", "--dial", "raft.bug=volatile-vote"];
     let (report, text) = (found(&args), lightcone(&[&["search"], &args[..]].concat()).out);
     let example = &report["counterexample"];
@@ -69,14 +69,14 @@ fn without_a_counterexample_the_status_is_0_and_nothing_is_drawn() {
 }
 
 #[test]
-fn a_scene_without_a_search_is_refused_with_those_that_have_one() {
+fn unsearchable_scene_error_lists_the_searchable_ones() {
     refused(&["search", "thruster"], &["\"thruster\"", "ghost", "antarctica"]);
     refused(&["search", "nowhere"], &["\"nowhere\"", "ghost"]);
     refused(&["search", "ghost", "--dial", "ghost.remedy=luck"], &["--dial", "luck"]);
 }
 
 #[test]
-fn every_order_of_a_program_is_searched_within_a_budget() {
+fn orders_flag_searches_all_interleavings_within_the_budget() {
     let lock = ["--program", "examples/lock.txt", "--orders", "--moves"];
     // Two lock requests and grants, with an expiry between them: three timers and four messages.
     let report = found(&[&lock[..], &["ring 3"]].concat());
@@ -94,7 +94,7 @@ fn every_order_of_a_program_is_searched_within_a_budget() {
 }
 
 #[test]
-fn a_restart_is_told_as_a_move_and_an_endless_failure_with_its_lap() {
+fn counterexamples_describe_restarts_and_infinite_cycles() {
     let orders = |file: &str, moves: &str| {
         let file = format!("tests/system/verdicts/{file}.txt");
         let answer = lightcone(&["search", "--orders", "--program", &file, "--moves", moves]);
@@ -118,7 +118,7 @@ fn a_restart_is_told_as_a_move_and_an_endless_failure_with_its_lap() {
 }
 
 #[test]
-fn with_prove_only_a_proof_has_status_0() {
+fn prove_flag_fails_on_an_undecided_search() {
     let status = |text: &str, flags: &[&str]| {
         let file = std::env::temp_dir().join(format!("lightcone-prove-{}.rs", std::process::id()));
         std::fs::write(&file, text).expect("a temporary file");

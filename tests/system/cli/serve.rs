@@ -82,7 +82,7 @@ fn a_site_is_served_on_loopback_unchanged_and_without_its_compressed_copies() {
 }
 
 #[test]
-fn own_lessons_lie_over_the_site_and_make_the_course() {
+fn custom_lessons_override_the_site_and_define_the_course() {
     let serving = Serving::start("lessons", &["--lessons", "own"]);
     assert_eq!(serving.get("/course.txt"), "site course.txt");
     for file in ["c.md", "b.md", "README.md", ".#b.md", "grades.csv", "drafts/d.md"] {
@@ -101,7 +101,7 @@ fn own_lessons_lie_over_the_site_and_make_the_course() {
 }
 
 #[test]
-fn the_version_changes_with_a_lesson_or_the_course_and_with_nothing_else() {
+fn reload_version_changes_only_with_lessons_or_the_course_list() {
     let serving = Serving::start("reload", &["--lessons", "own"]);
     for (file, text, is_change) in [
         ("a.md", "one", true),
@@ -118,7 +118,7 @@ fn the_version_changes_with_a_lesson_or_the_course_and_with_nothing_else() {
 }
 
 #[test]
-fn what_cannot_be_served_is_refused_with_the_way_out() {
+fn invalid_serve_arguments_are_rejected_with_a_hint() {
     if !cfg!(feature = "page") {
         refused(&["serve"], &["--features page", "--site DIR", "lightcone-site.zip", "cargo xtask build"]);
     }
@@ -128,7 +128,7 @@ fn what_cannot_be_served_is_refused_with_the_way_out() {
 }
 
 #[test]
-fn a_request_for_another_host_gets_no_file() {
+fn request_with_a_foreign_host_header_is_forbidden() {
     let serving = Serving::start("hosts", &["--lessons", "own"]);
     serving.save("own/exam.md", "unpublished");
     let answer = |host: &str| serving.ask("/lessons/exam.md", &format!("Host: {host}"));
@@ -165,7 +165,7 @@ fn a_request_for_another_host_gets_no_file() {
 }
 
 #[test]
-fn the_content_type_follows_the_extension_in_any_capitals() {
+fn content_type_matches_the_extension_case_insensitively() {
     let serving = Serving::start("types", &[]);
     for (file, wanted) in [
         ("a.PNG", "image/png"),

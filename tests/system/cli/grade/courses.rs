@@ -35,7 +35,7 @@ fn has(text: &str, part: &str) {
 /// Fails if a lesson task changed without getting a new ID. All files are graded by one command, so that runs
 /// they share are replayed only once.
 #[test]
-fn a_perfect_hand_in_of_any_release_is_perfect_without_further_files() {
+fn perfect_hand_ins_of_all_releases_get_full_marks() {
     let releases = &RELEASES[1..];
     let fixture = |release, name| {
         fs::read_to_string(format!("tests/released/data/{release}/whole-course.{name}.txt"))
@@ -66,7 +66,7 @@ fn a_perfect_hand_in_of_any_release_is_perfect_without_further_files() {
 /// Release `d223fa9d` has the same steps in this lesson, but choosing it would give a course total of 263
 /// points.
 #[test]
-fn a_file_that_names_no_course_is_of_a_release_that_named_none() {
+fn hand_in_without_a_course_is_matched_to_an_older_release() {
     let whole =
         fs::read_to_string("tests/released/data/448f7403/whole-course.hand-in.txt").expect("a fixture");
     let first = whole.split("\nlesson answer-first").next().expect("a lesson").to_owned() + "\nend\n";
@@ -120,7 +120,7 @@ fn each_file_is_graded_against_its_own_course_unless_the_teacher_gives_one() {
 }
 
 #[test]
-fn a_teachers_lesson_is_named_when_it_is_missing_or_its_tasks_have_changed() {
+fn missing_or_changed_custom_lesson_is_reported() {
     let work = file("Ada", &format!("course Week 3\n{}lesson ours\n- twice+ answer 2", edition("ours", OWN)));
     let grade = |lesson: &str, args: &[&str]| {
         Folder::new("changed", &[("lessons/ours.md", lesson.as_bytes()), ("a.txt", &work)]).grade(args)
@@ -134,7 +134,7 @@ fn a_teachers_lesson_is_named_when_it_is_missing_or_its_tasks_have_changed() {
 }
 
 #[test]
-fn equal_programs_and_restored_work_are_remarked_on_and_keep_their_points() {
+fn duplicate_programs_and_restored_work_are_flagged_but_keep_points() {
     let right = fs::read_to_string("tests/challenges/once/right.txt").expect("a solution");
     let work = |more: &str| format!("text challenge-once/solve 1\n| {}{more}", right.replace('\n', "\n| "));
     let files: [(&str, &[u8]); 7] = [
