@@ -1,20 +1,20 @@
-//! The top floor: all that shows or changes the model.
+//! The top layer of the front end: everything that displays or changes the model.
 //!
-//! A component is a function of the [`page::Page`], which is `Copy`. It reads the model through `Page::part`, changes it by
-//! `Page::send`, and opens or closes panels by `Page::arrange`.
+//! A component is a function that takes a [`page::Page`], which is `Copy`. It reads the model with
+//! `Page::part`, changes it with `Page::send`, and opens or closes panels with `Page::arrange`.
 //!
-//! | module | job |
+//! | Module | Purpose |
 //! |---|---|
-//! | `page` | messages to the model, signals derived from it, the loop of frames, and when the session is stored |
-//! | `root`, `views`, `requests` | the session's start, its screens, and what the shell asks of it |
-//! | `browser` | its addresses, a host page's commands, and dropped files |
-//! | `lesson` | the guided form with the course map, and a lesson in the Lab |
-//! | `lab` | the Lab's layout and its panels: controls, inspector, logs, measures and the fault matrix |
-//! | `pictures` | the diagram, the world view and the table of events, with their menus and exports |
+//! | `page` | messages to the model, derived signals, the animation loop, and saving the session |
+//! | `root`, `views`, `requests` | session startup, its screens, and requests from the shell |
+//! | `browser` | URLs, commands from a host page, and dropped files |
+//! | `lesson` | the guided lesson view with the course map, and lessons in the Lab |
+//! | `lab` | the Lab's layout and panels: controls, inspector, logs, metrics and the fault matrix |
+//! | `pictures` | the diagram, the World view and the event table, with their menus and exports |
 //! | `code` | the exercises and the sandbox |
-//! | `teach` | the pages for teachers, own lessons, hand-ins and the reports to a SCORM platform |
-//! | `dialogs` | its dialogs and notices |
-//! | `exports` | the class for scripts, and what the build shows on the pages below `learn/` |
+//! | `teach` | teachers' pages, custom lessons, hand-ins and reporting to a SCORM platform |
+//! | `dialogs` | the session's dialogs and notices |
+//! | `exports` | the JavaScript API, and the content of the static pages under `learn/` |
 
 pub mod browser;
 pub mod code;

@@ -1,4 +1,4 @@
-//! What connects the session with the browser: the address, a host page, and dropped files.
+//! Connects the session to the browser: the URL, an embedding host page, and dropped files.
 
 pub mod drops;
 pub mod host_page;

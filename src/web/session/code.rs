@@ -1,4 +1,4 @@
-//! The editors of the learner's code: the exercises and the sandbox.
+//! The code editors for learners: the exercises and the sandbox.
 
 pub mod exercise;
 pub mod sandbox;

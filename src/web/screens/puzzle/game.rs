@@ -1,4 +1,4 @@
-//! A board beside its rules, its program and the task of its round.
+//! The full view of a puzzle: the board beside its rules, its program and the current round's task.
 
 use lightcone_app::puzzle::{Game, GameMsg, Light, Next, Phase, Round, Stamps};
 use lightcone_app::shell::Screen;
@@ -15,25 +15,28 @@ use crate::kit::words::say;
 use crate::shell::host::Host;
 use crate::shell::navigation;
 
-/// Where text and board stand in one column.
+/// The media query for screens on which the text and the board are stacked in one column.
 const NARROW: &str = "(max-width: 900px)";
 
-/// Fills a heading with a puzzle's goal, given as HTML, or with that of the cure that is being played.
+/// Binds `heading` to the goal of the fix being played, or else to the puzzle's own goal `given`, which is
+/// HTML.
 pub fn goal(heading: El, table: Table, given: String) -> El {
     let goal = table.part(move |game| game.goal().unwrap_or(&given).to_owned());
     heading.prop_by("innerHTML", move || goal.get())
 }
 
-/// The whole game below a heading. `text` is a lesson's HTML, and `onward` the button that leaves a solved puzzle.
+/// Builds the full game view with the heading `head`. `text` is the lesson's HTML, and `onward` is the button
+/// for leaving a solved puzzle.
 ///
-/// With that button the game is one of the ladder, where the bug's name is folded until a cure has had its verdict.
+/// If `onward` is given, the game belongs to the Step screen's puzzle list, where the bug's name stays
+/// collapsed until a fix has been judged.
 pub fn view(host: Host, table: Table, head: El, text: &str, onward: Option<El>) -> El {
     let has_program = RwSignal::new(false);
     let is_won = table.part(|game| game.won().is_some());
     let is_begun = table.part(|game| game.phase() == Phase::Playing && !game.board().columns().is_empty());
     let is_folded = onward.is_some();
     let is_writing = table.part(Game::is_writing);
-    // A list of cures stays the same element when one is chosen, so that it keeps the focus.
+    // Do not rebuild the list of fixes when one is chosen, so that it keeps focus.
     let round = table
         .part(|game| game.won().map(|_| if game.rounds().is_empty() { Round::Fix } else { game.round() }));
     let task = move || match (round.get(), is_writing.get()) {
@@ -66,7 +69,7 @@ pub fn view(host: Host, table: Table, head: El, text: &str, onward: Option<El>) 
     follow_subject(table, &text, has_program);
     let text = with_cues(table, text, has_program);
     let stage = stage::view(table, onward).child(duel::rule(table, "duel-rule"));
-    // A frame or a lecture has no page that could scroll.
+    // In an iframe or in lecture mode, there is no page to scroll.
     let has_page = !host.is_embedded && !host.is_lecture() && !crate::kit::frame::is_framed();
     let is_ending = table.part(move |game| {
         has_page && game.won().is_some() && (game.phase() == Phase::Replay || game.board().harm().is_some())
@@ -91,7 +94,8 @@ pub fn view(host: Host, table: Table, head: El, text: &str, onward: Option<El>) 
         .children([side, stage])
 }
 
-/// In one column, brings the board into sight from its caption whenever an ending or a replay begins or ends, and the cure while it is a draft.
+/// In the one-column layout, scrolls to the board and its caption whenever an outcome or a replay starts or
+/// ends. While a fix is being drafted, it scrolls to the fix instead.
 fn follow_ending(table: Table, stage: &El, is_ending: Memo<bool>, is_drafting: Memo<bool>) {
     let (stage, mut was_ending) = (stage.raw().clone(), false);
     let state = table.part(|game| (game.cure(), game.is_running(), game.is_writing(), game.mistake()));
@@ -114,7 +118,7 @@ fn follow_ending(table: Table, stage: &El, is_ending: Memo<bool>, is_drafting: M
     });
 }
 
-/// Gives the focus to the primary button if its own has gone, as when a run ends by itself.
+/// Moves focus to the primary button when the focused element disappears, for example when playback ends.
 fn keeping_focus(table: Table, game: El) -> El {
     let (own, state) = (game.raw().clone(), table.part(|game| (game.next(), game.is_writing())));
     let last = StoredValue::new_local(None::<web_sys::Element>);
@@ -138,7 +142,7 @@ fn keeping_focus(table: Table, game: El) -> El {
     game.on("focusin", move |_: Event| drop(last.try_set_value(document().active_element())))
 }
 
-/// Marks the ends of a scrolling text behind which there is more.
+/// Adds cues to a scrolling text that show whether there is more content above or below.
 fn with_cues(table: Table, text: El, has_program: RwSignal<bool>) -> El {
     let (own, size, hidden) = (text.raw().clone(), dom::size_of(&text), RwSignal::new((false, false)));
     let measure = move || {
@@ -156,13 +160,14 @@ fn with_cues(table: Table, text: El, has_program: RwSignal<bool>) -> El {
         .on("scroll", move |_: Event| on_scroll())
 }
 
-/// Keeps in sight what the game is about: the rule or line that ran, the bug's name, or a cure's verdict.
+/// Scrolls the side panel to the currently relevant item: the rule or line that just ran, the bug's name, or
+/// the verdict on a fix.
 fn follow_subject(table: Table, text: &El, has_program: RwSignal<bool>) {
     let text = text.raw().clone();
     let subject = table.part(|game| {
         let is_over = game.board().harm().is_some();
         let has_moves = !game.board().columns().is_empty();
-        // Each is brought into sight in turn.
+        // Each match is scrolled into view in order, so later ones take priority.
         let selectors: &[&str] = match game.cure() {
             _ if game.is_writing() && !game.is_bug_known() => &[".duel-own", ".duel-mistake > b"],
             _ if game.is_defending() => match game.next() {
@@ -230,10 +235,11 @@ fn program(table: Table) -> El {
     })
 }
 
-/// The program, the healthy run, the Lab and the stamps. In a lesson and on the path the experts' controls are in one menu.
+/// Builds the secondary controls: show the program, watch the fault-free run, open the Lab, and choose
+/// timestamps. In lessons and on the learning path, the advanced ones share a menu.
 fn more(host: Host, table: Table, has_program: RwSignal<bool>) -> El {
     let is_cure = move || table.get(|game| game.round() != Round::Break && game.rounds().is_empty());
-    // One button, so that it keeps the focus.
+    // Use one button for both actions, so that it keeps focus.
     let back = button("link", move || {
         table.send(if untrack(is_cure) { GameMsg::Round(Round::Break) } else { GameMsg::Watch });
     })
@@ -277,7 +283,7 @@ fn all_stamps() -> [(Stamps, &'static str); 3] {
     ]
 }
 
-/// The choice of stamps.
+/// Builds the drop-down that selects which timestamps the board shows.
 pub fn stamps(table: Table) -> El {
     let all = all_stamps();
     let choose = move |event: Event| {

@@ -1,4 +1,5 @@
-//! The ladder: the main path by name, the side levels folded, and the marks that this browser has stored.
+//! The puzzle list (the ladder): the main sequence by name, the optional puzzles in a collapsed list, and the
+//! progress saved in this browser.
 
 use lightcone_app::next::Thing;
 use lightcone_app::practice::ways::PUZZLES;
@@ -21,7 +22,7 @@ pub(super) fn marks(puzzle: &Puzzle) -> Marks {
     puzzle.marks(&storage::setting)
 }
 
-/// Stores a win of the first round, unless a better one is stored.
+/// Saves a win in a puzzle's first round, unless a better result is already saved.
 pub(super) fn record(puzzle: &Puzzle, is_helped: bool, moves: &[Move]) {
     let id = &puzzle.id;
     if marks(puzzle).best.is_none_or(|best| (is_helped, moves.len()) <= best) {
@@ -34,12 +35,13 @@ pub(super) fn record_round(id: &str, round: Round, mark: &str) {
     storage::set_setting(&round_key(id, round), mark);
 }
 
-/// Whether the path has led here. The learner then does not climb the ladder.
+/// Returns whether the learner reached this puzzle from the learning path, rather than by working through the
+/// puzzle list.
 pub(super) fn is_on_path(id: &str) -> bool {
     PUZZLES.iter().any(|drill| drill.id == id && next::has_led_to(Thing::Puzzle(drill.id)))
 }
 
-/// Where a puzzle stands on the ladder, with its title.
+/// Returns a label with a puzzle's title and its position in the puzzle list.
 pub(super) fn place(ladder: &Ladder, puzzle: &Puzzle) -> String {
     let title = &puzzle.spec.title;
     match ladder.main().position(|it| it.id == puzzle.id).filter(|_| !is_on_path(&puzzle.id)) {
@@ -48,7 +50,7 @@ pub(super) fn place(ladder: &Ladder, puzzle: &Puzzle) -> String {
     }
 }
 
-/// One row. Where that has no room, it is a list that opens from a button.
+/// Builds the puzzle navigation. It is a single row, or a drop-down list if the row does not fit.
 pub(super) fn view(ladder: &Ladder, current: &str) -> El {
     let here = |link: El, id: &str| if id == current { link.attr("aria-current", "true") } else { link };
     let group = |group: &Group| {
@@ -77,7 +79,8 @@ pub(super) fn view(ladder: &Ladder, current: &str) -> El {
     )
 }
 
-/// Fills `holder` with a button and the list that it unfolds. A link, Escape and the focus leaving fold it again.
+/// Adds to `holder` a button that expands `list`. The list collapses when a link is clicked, Escape is
+/// pressed or focus leaves.
 fn fold(holder: El, class: &str, name: &str, list: El) -> El {
     let is_open = RwSignal::new(false);
     let opener = button(class, move || is_open.update(|is_open| *is_open = !*is_open))
@@ -108,7 +111,7 @@ fn fold(holder: El, class: &str, name: &str, list: El) -> El {
         .children([opener, list.on("click", on_click)])
 }
 
-/// The link to a puzzle: its title, and a mark for each round.
+/// Builds the link to a puzzle, showing its title and a progress mark for each round.
 pub(super) fn rung(puzzle: &Puzzle) -> El {
     let (title, marks) = (puzzle.spec.title.as_str(), marks(puzzle));
     let mut name = title.to_owned();

@@ -1,4 +1,5 @@
-//! *Write my own*: the puzzle's program in the editor, with the lines that the board's run has run.
+//! The *Write my own* panel, in which the learner edits a puzzle's program. It highlights the lines executed
+//! in the board's run.
 
 use lightcone_app::debugger::CodeMarks;
 use lightcone_app::puzzle::{Game, GameMsg, Round};
@@ -20,7 +21,7 @@ pub(super) fn view(table: Table) -> Vec<El> {
         table.change(|game| game.set_own(&typed));
         text.set(typed);
     };
-    // A lecture's solution replaces the text.
+    // In a lecture, showing the solution replaces the text.
     let held = table.part(|game| game.own().map(str::to_owned));
     follow(move || {
         if let Some(held) = held.get().filter(|held| text.with_untracked(|text| text != held)) {
@@ -66,7 +67,7 @@ pub(super) fn view(table: Table) -> Vec<El> {
         table.change(|game| game.set_own(&new));
         text.set(new);
     };
-    // One button, so that a slip is undone where it was made.
+    // One button both resets and restores, so an accidental click is undone by clicking again.
     let reset = button("link", reset)
         .text_by(move || {
             if is_given.get() { say!("rounds.my-text") } else { say!("rounds.reset") }.to_owned()

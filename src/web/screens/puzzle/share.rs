@@ -1,4 +1,5 @@
-//! What Step shares: the unsolved puzzle, the game so far, and for *Challenge a friend* the picture of its harm.
+//! Sharing from the Step screen: links to the unsolved puzzle and the current game, and a picture of the
+//! failure for *Challenge a friend*.
 
 use lightcone_app::puzzle::{Address, Game, Group, Puzzle};
 use lightcone_app::route::Route;
@@ -18,7 +19,7 @@ use crate::shell::{address, library};
 
 const ID: &str = "challenge";
 
-/// The two buttons, and the dialog with the picture.
+/// Builds the *Share* and *Challenge a friend* buttons, and the challenge dialog.
 pub(super) fn view(host: Host, table: Table) -> [El; 3] {
     let challenge = RwSignal::new(None::<(Sharing, Puzzle)>);
     let open = move |has_poster: bool| {
@@ -31,7 +32,7 @@ pub(super) fn view(host: Host, table: Table) -> [El; 3] {
         }
         spawn_local(async move {
             let Some((lesson, puzzle)) = find(&shown.puzzle).await else { return };
-            // A challenge has no link to the moves.
+            // A challenge must not reveal the moves.
             let game = if has_poster { String::new() } else { shown.game };
             let sharing = sharing(lesson, &puzzle, Address { game, ..shown });
             if has_poster {
@@ -57,7 +58,7 @@ pub(super) fn view(host: Host, table: Table) -> [El; 3] {
     ]
 }
 
-/// A puzzle, with the id of its lesson.
+/// Finds a puzzle by ID. Returns the ID of its lesson and the puzzle.
 async fn find(id: &str) -> Option<(&'static str, Puzzle)> {
     for set in &puzzle_sets::ALL {
         let Ok(lesson) = library::load(set.id).await else { continue };
@@ -81,12 +82,12 @@ fn sharing(lesson: &str, puzzle: &Puzzle, shown: Address) -> Sharing {
     Sharing { title, links, framed }
 }
 
-/// The goal of the first round, as plain text.
+/// Returns the goal of a puzzle's first round as plain text.
 fn goal(puzzle: &Puzzle) -> String {
     el("p").html(&puzzle.goal).raw().text_content().unwrap_or_default()
 }
 
-/// The picture of the harm, and the button that saves it.
+/// Builds a picture of the puzzle's failure, and a button that downloads it.
 fn poster(table: Table, puzzle: &Puzzle) -> Vec<El> {
     let file = format!("lightcone-{}.png", puzzle.id);
     let poster = table.read(|game| game.poster(&goal(puzzle))).unwrap_or_default();

@@ -1,4 +1,5 @@
-//! A board with its caption and its bar. The picture is SVG, and what can be tapped in it has a button on top.
+//! A puzzle board with its caption and toolbar. The picture is SVG, with an HTML button over each interactive
+//! element.
 
 use lightcone_app::puzzle::{Game, GameMsg, Mood, Spot, Target};
 use lightcone_diagram::board::BoardPicture;
@@ -16,12 +17,13 @@ use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
-/// Where the focus goes when its button is gone: the first of these that is shown.
+/// CSS selectors for the element to focus when the focused button disappears. The first visible match is
+/// used.
 const NEXT_FOCUS: [&str; 3] = [".game-bar .primary", ".game-target[aria-disabled=false]", ".game-undo"];
-/// The side of the button on an event, in pixels.
+/// Side length of the button over an event, in pixels.
 const EVENT: f64 = 24.0;
 
-/// The board. `onward` is the button that leaves a solved puzzle.
+/// Builds the puzzle board. `onward` is the button for leaving a solved puzzle.
 pub fn view(table: Table, onward: Option<El>) -> El {
     let stage = el("section").class("game-stage").attr("aria-label", say!("puzzles.board"));
     let own = stage.raw().clone();

@@ -1,4 +1,5 @@
-//! The page's handle on a [`Game`]. It also runs the game's clock, and its searches in slices.
+//! The reactive handle to a [`Game`]. It also drives the game's playback, and runs its searches in short time
+//! slices.
 
 use std::rc::Rc;
 use std::time::Duration;
@@ -14,30 +15,33 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{drafts, interpreter, panic};
 
-/// The time between two moves of the healthy run, and of a replay.
+/// Delay between moves when the fault-free run is played. `REPLAY_PACE` is the delay in a replay.
 const HEALTHY_PACE: Duration = Duration::from_millis(1_300);
 const REPLAY_PACE: Duration = Duration::from_millis(700);
-/// How long a search may hold the page, in milliseconds, and after how many states it looks at the clock.
+/// Time for which a search may block the page, in milliseconds. The clock is checked after every `STATES`
+/// states.
 const SLICE: f64 = 25.0;
 const STATES: usize = 8;
 
-/// Is called with the moves that have broken the given program, and whether a hint has helped.
+/// A callback that receives the moves that made the puzzle's original program fail, and whether a hint was
+/// used.
 pub type OnWin = Rc<dyn Fn(&[Move], bool)>;
 
-/// What the screen around a board wants to know.
+/// Callbacks and options supplied by the screen that hosts a puzzle board.
 #[derive(Clone, Default)]
 pub struct Hooks {
-    /// Is called after a winning move.
+    /// Called after a winning move.
     pub on_win: Option<OnWin>,
-    /// Is called in place of giving a hint. It sends [`GameMsg::Hint`] if the hint is to be given.
+    /// Called instead of giving a hint. To allow the hint, the callback sends [`GameMsg::Hint`].
     pub on_hint: Option<Rc<dyn Fn(Table)>>,
-    /// Whether the game is a lesson's step, where stamps, the program and the Lab share one menu.
+    /// Whether the game is a lesson step. If so, the controls for timestamps, the program and the Lab share
+    /// one menu.
     pub is_in_lesson: bool,
-    /// Where the drafts of an own cure are stored.
+    /// The editor ID under which drafts of the learner's own fix are saved.
     pub place: String,
 }
 
-/// A game on the page. Copies are the same game.
+/// A reactive handle to a puzzle game. Copies of this handle share state.
 #[derive(Clone, Copy)]
 pub struct Table {
     game: StoredValue<Game, LocalStorage>,
@@ -48,10 +52,11 @@ pub struct Table {
     pub(super) shown: Memo<Shown>,
 }
 
-/// Loads the interpreter for all programs of a puzzle. A [`Game`] needs that first.
+/// Prepares all of a puzzle's programs to run in the interpreter. Must be called before creating a [`Game`].
 ///
 /// # Errors
-/// Why one cannot run, in a sentence without its end.
+///
+/// Returns the reason why a program cannot run, as a sentence without a full stop.
 pub async fn admit(spec: &PuzzleSpec) -> Result<(), String> {
     for version in spec.cures.iter().map(|cure| &cure.version).chain([&spec.given]) {
         for text in version.noted.iter().chain([&version.text]) {
@@ -61,7 +66,7 @@ pub async fn admit(spec: &PuzzleSpec) -> Result<(), String> {
     Ok(())
 }
 
-/// Gives an editor that has just been opened its text.
+/// Fills a newly opened fix editor with the latest draft, or else with the puzzle's original program.
 fn load_draft(game: &mut Game, place: &str) {
     if let Some(spec) = game.spec().filter(|_| game.is_writing() && game.own().is_none()) {
         let text = drafts::last(place).unwrap_or_else(|| spec.given.text.clone());
@@ -69,13 +74,13 @@ fn load_draft(game: &mut Game, place: &str) {
     }
 }
 
-/// The program that the search waits for.
+/// Returns the program that must be loaded before the game's search can continue, if any.
 fn unadmitted(game: &Game) -> Option<String> {
     game.program_to_search().filter(|text| !interpreter::is_admitted(text)).map(str::to_owned)
 }
 
 impl Table {
-    /// The table lives as long as the view that creates it.
+    /// Creates a handle to `game`, which lives as long as the calling view.
     pub fn new(mut game: Game, hooks: Hooks) -> Self {
         game.set_calm(dom::matches(CALM));
         game.own().into_iter().for_each(|text| drafts::open(&hooks.place, text));
@@ -91,7 +96,7 @@ impl Table {
         table
     }
 
-    /// Applies a message, and updates the page.
+    /// Applies a message to the game and updates the page.
     pub fn send(self, msg: GameMsg) {
         let won = self.game.try_update_value(|game| {
             game.set_calm(dom::matches(CALM));
@@ -106,7 +111,7 @@ impl Table {
         }
     }
 
-    /// The same for a change that has no message.
+    /// Modifies the game directly and updates the page. Use it for changes that have no `GameMsg`.
     pub fn change(self, change: impl FnOnce(&mut Game)) {
         if self.game.try_update_value(change).is_some() {
             self.changed();
@@ -117,7 +122,7 @@ impl Table {
         self.hooks.with_value(|hooks| hooks.place.clone())
     }
 
-    /// Gives a hint, or leaves that to `on_hint`.
+    /// Gives a hint, or delegates to the `on_hint` hook if there is one.
     pub(super) fn ask_for_hint(self) {
         match self.hooks.get_value().on_hint {
             Some(on_hint) if self.read(Game::can_hint) => on_hint(self),
@@ -129,18 +134,18 @@ impl Table {
         self.hooks.with_value(|hooks| hooks.is_in_lesson)
     }
 
-    /// Reads the game once.
+    /// Reads the game without subscribing to changes.
     pub fn read<T>(self, of: impl FnOnce(&Game) -> T) -> T {
         self.game.with_value(of)
     }
 
-    /// Reads the game; the calling effect runs again with each change.
+    /// Reads the game and subscribes the current effect to every change.
     pub fn get<T>(self, of: impl FnOnce(&Game) -> T) -> T {
         self.changes.track();
         self.read(of)
     }
 
-    /// A part of the game that is passed on only where it differs.
+    /// Returns a memo of a value derived from the game. It notifies readers only when the value changes.
     pub fn part<T: PartialEq>(self, of: impl Fn(&Game) -> T + 'static) -> Memo<T> {
         Memo::new(move || self.get(&of))
     }
@@ -153,7 +158,7 @@ impl Table {
     fn go_on(self) {
         if self.read(Game::is_running) {
             let pace = match self.read(|game| (game.phase(), game.board().columns().len())) {
-                // The player reads the goal first.
+                // Give the player time to read the goal first.
                 (Phase::Healthy, 0) => 2 * HEALTHY_PACE,
                 (Phase::Healthy, _) => HEALTHY_PACE,
                 (Phase::Playing | Phase::Replay | Phase::Continuation, _) => REPLAY_PACE,
@@ -177,7 +182,7 @@ impl Table {
         }
     }
 
-    /// Loads a program in place of the next slice, so that the search waits for it.
+    /// Loads the program `text` in the background, pausing the search until it is ready.
     fn admit_later(self, text: String) {
         if self.has_slice.get_value() {
             return;
@@ -195,7 +200,8 @@ impl Table {
         });
     }
 
-    /// Schedules work, unless it is scheduled already. The work returns whether the page must be updated.
+    /// Schedules `work` after a delay, unless `is_due` shows that it is already scheduled. `work` returns
+    /// whether the page needs updating.
     fn later(self, is_due: StoredValue<bool>, after: Duration, work: fn(&mut Game) -> bool) {
         if is_due.get_value() {
             return;

@@ -1,4 +1,5 @@
-//! Files that are dropped anywhere on the page, or chosen: each goes to the reader of its kind.
+//! Handles files that are dropped on the page or picked in a file dialog, passing each to the reader for its
+//! type.
 
 use js_sys::Uint8Array;
 use lightcone_course::lesson;
@@ -13,21 +14,22 @@ use crate::session::page::Page;
 use crate::session::teach::{exam, hand_in, own_lessons};
 use crate::shell::library;
 
-/// The largest file that the page reads by itself, in bytes. Logs are read by a worker.
+/// Maximum size of a file that is read on the main thread, in bytes. Logs are read by a worker instead.
 const MAX_TEXT: f64 = 16e6;
 
-/// The endings of files of Mermaid and PlantUML, which need no head.
+/// File extensions of Mermaid and PlantUML. Such files are recognised even without a diagram header.
 const DIAGRAM_ENDINGS: [&str; 6] = [".mmd", ".mermaid", ".puml", ".plantuml", ".pu", ".iuml"];
 
-/// A lesson names a scene or has one of these blocks. Other Markdown is notes.
+/// The code block types that identify a Markdown file as a lesson, as a `scene:` line also does. Other
+/// Markdown is treated as notes.
 const LESSON_BLOCKS: [&str; 7] = ["run", "figure", "problem", "program", "write", "puzzle", "challenge"];
 
-/// Opens lessons, exams and diagrams, and grades hand-ins. What is of no other kind is a log.
+/// Opens lessons, exams and diagrams, and grades hand-ins. Any other file is opened as a log.
 pub fn open(page: Page, files: Vec<File>) {
     open_with(page, files, Vec::new());
 }
 
-/// The same with the folders of a drop, which are searched for hand-ins.
+/// Opens dropped files according to their type, and searches the dropped `folders` for hand-ins.
 pub fn open_with(page: Page, files: Vec<File>, folders: Vec<JsValue>) {
     let is_lesson =
         |file: &File| lesson::is_file_name(&file.name()) || library::made::is_file_name(&file.name());
@@ -36,7 +38,7 @@ pub fn open_with(page: Page, files: Vec<File>, folders: Vec<JsValue>) {
         if files.is_empty() && open_diagram(page, &own).await {
             return;
         }
-        // First, since hand-ins may be about them.
+        // Load lessons first, because the hand-ins may refer to them.
         if !own.is_empty() {
             own_lessons::take(page, own).await;
         }
@@ -50,7 +52,8 @@ pub fn open_with(page: Page, files: Vec<File>, folders: Vec<JsValue>) {
     });
 }
 
-/// Opens a single file in Draw if it holds Mermaid or PlantUML and is no lesson, and says whether it did.
+/// Opens `files` in Draw if it is a single file that contains Mermaid or PlantUML and is not a lesson.
+/// Returns whether it was opened.
 async fn open_diagram(page: Page, files: &[File]) -> bool {
     let [file] = files else { return false };
     let text = if file.size() <= sequence::MAX_BYTES as f64 { text(file).await } else { None };
@@ -64,7 +67,7 @@ async fn open_diagram(page: Page, files: &[File]) -> bool {
     diagram.map(|text| page.host.draw_text(text)).is_some()
 }
 
-/// The text of a file; `None` if it cannot be read or is too large.
+/// Reads a file as text. Returns `None` if it is unreadable or too large.
 pub async fn text(file: &File) -> Option<String> {
     if file.size() > MAX_TEXT {
         return None;

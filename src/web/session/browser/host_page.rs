@@ -1,4 +1,4 @@
-//! What the session tells a page that frames this one, and the commands that it takes from there.
+//! The session's interface to a host page that embeds it in an iframe: status messages out, and commands in.
 
 pub mod commands;
 
@@ -9,13 +9,14 @@ use lightcone_app::{Model, Phase};
 use crate::kit::prelude::*;
 use crate::session::page::Page;
 
-/// The session's fields of a message, as JSON. Until the lesson's text has come, neither the step nor its height is known.
+/// Returns a function that gives the session's JSON fields for a status message to the host page. It gives
+/// `None` while the lesson is loading, because the step and its height are not yet known.
 pub fn fields(page: Page) -> impl Fn() -> Option<String> {
     let (of_lesson, has_text) = (page.part(says), page.part(is_loaded));
     move || (has_text.get() || page.lesson_failed.with(Option::is_some)).then(|| of_lesson.get())
 }
 
-/// Whether there is a lesson or a program to tell of and to command.
+/// Returns whether a lesson or sandbox program is loaded, so that the host page can observe and control it.
 fn is_loaded(model: &Model) -> bool {
     match Subject::of(model) {
         Subject::Scene { .. } => model.has_lesson(),
@@ -24,7 +25,7 @@ fn is_loaded(model: &Model) -> bool {
     }
 }
 
-/// The fields that come from the lesson, as JSON.
+/// Returns the JSON fields that describe the current screen, lesson and step.
 fn says(model: &Model) -> String {
     if opening::is_shown(model) {
         return r#""screen":"lab""#.to_owned();
@@ -35,7 +36,7 @@ fn says(model: &Model) -> String {
         Some(format!(r#"{{"choice":{nth},"right":{}}}"#, choice.is_right))
     });
     let answer = answer.unwrap_or_else(|| "null".to_owned());
-    // An id holds only letters, digits and hyphens.
+    // IDs contain only letters, digits and hyphens, so they need no escaping.
     let (step, id) = (guide.ids().number(guide.step), guide.step_id());
     let done = guide.progress.credited_way(scene).is_done();
     let screen = if Subject::of(model).own_program().is_some() { "sandbox" } else { "lesson" };

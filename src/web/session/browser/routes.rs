@@ -1,4 +1,5 @@
-//! The session's addresses: `open` follows one, and `keep` writes where the learner is.
+//! The session's URLs. `open` navigates to a route, and `keep` writes the learner's current location to the
+//! URL.
 
 mod keep;
 mod open;
@@ -15,7 +16,8 @@ use crate::session::lesson::guided;
 use crate::session::page::Page;
 use crate::shell::address::{base, fragment, parse, write};
 
-/// The address of what is shown here, for a tab of its own: the lesson's step in the guided form, or else the exact state.
+/// Returns a URL for opening the current content in a new tab: the lesson step if the guided view is shown,
+/// or else a link to the exact state.
 pub fn elsewhere(page: Page) -> String {
     let step = page.part(|model| {
         (model.guide().is_shown && Subject::of(model).has_steps())
@@ -24,14 +26,14 @@ pub fn elsewhere(page: Page) -> String {
     base() + &step.get().map_or_else(|| page.read(|model| model.link().write()), |step| step.to_fragment())
 }
 
-/// The fragment of the run that is shown: see [`Route::of_run`].
+/// Returns the URL fragment of the current run. See [`Route::of_run`].
 pub fn played(page: Page) -> String {
     page.read(Route::of_run).to_fragment()
 }
 
-/// Goes on in the Lab from the run of another screen.
+/// Opens the Lab to continue a run from another screen, given as `link`.
 pub fn go_to_lab(page: Page, link: &str) {
-    // A program that is admitted later would open in the sandbox.
+    // Load the program first, or the link would open in the sandbox once it had loaded.
     let Some(text) = sandbox::program_of(link).filter(|text| !interpreter::is_admitted(text)) else {
         return show_in_lab(page, link);
     };
@@ -43,7 +45,7 @@ pub fn go_to_lab(page: Page, link: &str) {
 }
 
 fn show_in_lab(page: Page, link: &str) {
-    // Back must not lead to an address that leads here again.
+    // Replace a redirecting history entry, or Back would lead here again.
     write(&Route::Link(link.to_owned()), matches!(parse(&fragment()), Route::LinkInLab(_)));
     open::go_on_from(page, link);
     guided::show(page, false);

@@ -1,7 +1,7 @@
-//! Code of the learner's own: an exercise with its task, an editor, hints, and what the judge says.
+//! A programming exercise: its task, editor, hints and the judge's verdict.
 //!
-//! Whatever is typed is judged a moment after the last key, in a worker. The text is kept for each exercise. What a link
-//! brings stands beside it and never replaces it.
+//! The code is checked in a worker shortly after the last keystroke, and is saved per exercise. Code from a
+//! shared link is shown alongside the learner's own and never overwrites it.
 
 mod answer;
 mod run;
@@ -21,25 +21,25 @@ use crate::kit::{judge, storage};
 use crate::session::page::{Page, solved};
 use crate::shell::notices;
 
-/// How long after the last key the text is judged.
+/// Delay between the last keystroke and checking the code.
 const PAUSE: Duration = Duration::from_millis(200);
 
-/// Which text is edited.
+/// The version of the code that is in the editor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Which {
     Mine,
-    /// The one that the link brought.
+    /// The code from a shared link.
     Linked,
 }
 
-/// How far the text is judged.
+/// The progress of checking the learner's code.
 #[derive(Clone, Debug, PartialEq)]
 enum State {
     /// The exercise is being fetched.
     Loading,
     Judging,
     Judged(Report),
-    /// No answer came: why, in a sentence without its end.
+    /// The judge returned no result. Holds the reason, as a sentence without a full stop.
     Failed(String),
 }
 
@@ -53,7 +53,7 @@ impl State {
     }
 }
 
-/// An exercise that is open. Copies are the same.
+/// The state of an open exercise. Copies of this handle share state.
 #[derive(Clone, Copy)]
 struct Writing {
     page: Page,
@@ -61,25 +61,25 @@ struct Writing {
     task: RwSignal<Option<Task>>,
     text: RwSignal<String>,
     which: RwSignal<Which>,
-    /// The text that is not on screen, of the two.
+    /// Whichever of the learner's code and the linked code is not in the editor. `None` if there is no link.
     other: StoredValue<Option<String>>,
-    /// What *Start over* took away.
+    /// The code that *Start over* or the solution replaced, saved for undo.
     before: RwSignal<Option<String>>,
     state: RwSignal<State>,
-    /// Whether something was typed since it was judged.
+    /// Whether the code has changed since it was last checked.
     is_old: RwSignal<bool>,
-    /// How many hints are shown.
+    /// The number of hints revealed.
     hints: RwSignal<usize>,
-    /// Counts what was typed, so that an old answer is known.
+    /// An edit counter, used to discard stale results from the judge.
     version: StoredValue<u32>,
 }
 
-/// Opens an exercise over the page.
+/// Opens an exercise in a dialog.
 pub fn open(page: Page, id: &str) {
     page.arrange(PageMsg::Exercise(Some((id.to_owned(), None))));
 }
 
-/// The dialog: the exercise that is open, and the way to the others.
+/// Builds the exercise dialog: the open exercise, and buttons for switching to the others.
 pub fn sheet(page: Page) -> Vec<El> {
     let one = |(id, title): (&'static str, &'static str)| {
         let is_it = move || page.writing.with(|writing| writing.as_ref().is_some_and(|(open, _)| open == id));
@@ -99,7 +99,7 @@ pub fn sheet(page: Page) -> Vec<El> {
     vec![head("write", say!("write.title")), body.shows(shown)]
 }
 
-/// An exercise's title, with a mark if it is solved.
+/// Returns an exercise's title, prefixed with a tick if it is solved.
 pub fn marked(page: Page, id: &str, english: &'static str) -> String {
     let title = titles::exercise(id, english);
     let is_solved = page.solved.with(|solved| solved.contains(&id));
@@ -111,7 +111,8 @@ fn name(id: &str) -> &'static str {
     known.map_or("", |(id, english)| titles::exercise(id, english))
 }
 
-/// The exercise of this id, to be put anywhere. `linked` is the text of a link, if one was opened.
+/// Builds a self-contained view of the exercise `id`. `linked` is the code from a shared link, if one was
+/// opened.
 pub fn exercise(page: Page, id: &str, linked: Option<String>) -> El {
     let writing = Writing {
         page,
@@ -147,7 +148,7 @@ pub fn exercise(page: Page, id: &str, linked: Option<String>) -> El {
 }
 
 impl Writing {
-    /// Fetches the exercise, and then the text that was left here last time.
+    /// Fetches the exercise, restores the learner's saved code, and runs the first check.
     fn open(self, linked: Option<String>) {
         spawn_local(async move {
             let asked = Ask { exercise: self.id.get_value(), text: None };
@@ -179,22 +180,24 @@ impl Writing {
         });
     }
 
-    /// Whether the exercise is still on the page. What comes late must not touch what is gone.
+    /// Returns whether the exercise's view still exists. Asynchronous callbacks must check this before using
+    /// its signals.
     fn is_there(self) -> bool {
         self.version.try_get_value().is_some()
     }
 
-    /// Where the text is kept.
+    /// Returns the name of the setting that stores the learner's code.
     fn place(self) -> String {
         format!("write-{}", self.id.get_value())
     }
 
-    /// Where the text is kept that *Start over* or a solution replaced.
+    /// Returns the name of the setting that stores the code replaced by *Start over* or the solution.
     fn place_before(self) -> String {
         format!("{}-before", self.place())
     }
 
-    /// Keeps the learner's own text, before another takes its place. What the page itself had put there is no loss.
+    /// Backs up the learner's code before it is replaced. Unmodified starter code and the solution need no
+    /// backup.
     fn keep(self, task: &Task) {
         let now = self.text.get_untracked();
         if now != task.given && now != task.solution {
@@ -203,17 +206,17 @@ impl Writing {
         }
     }
 
-    /// Marks this exercise as solved, unless the text is the shown solution or came from a link.
+    /// Marks this exercise as solved, unless the code is the revealed solution or came from a link.
     fn note_solved(self) {
         let text = self.text.get_untracked();
         let id = self.id.get_value();
-        // A learner who has not seen the solution may have written the same text.
+        // A learner who has not seen the solution may have written identical code.
         let is_other = |task: &Option<Task>| task.as_ref().is_some_and(|task| task.solution != text);
         let own = self.task.with_untracked(is_other) || storage::setting(&format!("shown-{id}")).is_none();
         let known = lightcone_exercises::TITLES.into_iter().map(|(id, _)| id).find(|it| *it == id);
         if let Some(id) = known.filter(|_| own && self.which.get_untracked() == Which::Mine) {
             solved::store(id);
-            // A hand-in needs this text even after the editor has another.
+            // A hand-in needs the passing code even after the editor's contents have changed.
             if storage::setting(&format!("shown-{id}")).is_none() {
                 storage::set_setting(&format!("passed-{id}"), &text);
             }
@@ -225,7 +228,7 @@ impl Writing {
         }
     }
 
-    /// Takes a text from the editor or from a button.
+    /// Replaces the code, saves it if it is the learner's own, and schedules a check.
     fn set(self, text: String) {
         if self.which.get_untracked() == Which::Mine {
             storage::set_setting(&self.place(), &text);
@@ -237,7 +240,7 @@ impl Writing {
         set_timeout(move || self.judge(version), PAUSE);
     }
 
-    /// Has the text judged, unless more was typed since.
+    /// Sends the code to the judge, unless it has been edited since `version`.
     fn judge(self, version: u32) {
         if self.version.try_get_value() != Some(version) {
             return;
@@ -263,7 +266,7 @@ impl Writing {
         });
     }
 
-    /// Which of the two texts is on screen.
+    /// Builds the buttons that switch between the linked code and the learner's own.
     fn choice(self) -> El {
         let one = |which: Which, words: &str| {
             let show = move || {
@@ -287,14 +290,14 @@ impl Writing {
         self.state.with(|state| matches!(state.verdict(), Some(Verdict::Kept { .. })))
     }
 
-    /// What is to be written.
+    /// Builds the paragraph that describes the exercise's task.
     fn task(self) -> El {
         el("p").shows(move || {
             self.task.with(|task| task.as_ref().map_or_else(Vec::new, |task| in_words(&task.task)))
         })
     }
 
-    /// The place in the text that is wrong.
+    /// Returns the source error reported by the latest check, if any.
     fn mistake(self) -> Option<Mistake> {
         self.state.with(|state| match state.verdict() {
             Some(Verdict::Refused(mistake) | Verdict::Unwritten(mistake)) => Some(mistake.clone()),
@@ -319,7 +322,7 @@ impl Writing {
         .view()
     }
 
-    /// The hints that were asked for.
+    /// Builds the list of the hints revealed so far.
     fn hints(self) -> El {
         let one = |(place, hint): (usize, &String)| {
             el("p")
@@ -342,7 +345,8 @@ impl Writing {
         el("div").class("hints").attr("aria-live", "polite").shows(shown).shows_if(is_at_stake, warning)
     }
 
-    /// Shows the next hint, and after the last one a solution. It stays one button, so that it keeps the focus.
+    /// Builds the button that reveals the next hint and finally the solution. It is a single button so that
+    /// it keeps focus.
     fn hint_button(self) -> El {
         let has_more = move || {
             self.task.with(|task| task.as_ref().is_none_or(|task| self.hints.get() < task.hints.len()))
@@ -400,7 +404,7 @@ impl Writing {
     }
 }
 
-/// A text in which code stands between backticks.
+/// Converts text to elements, rendering the parts between backticks as code.
 pub fn in_words(text: &str) -> Vec<El> {
     let part = |(place, part): (usize, &str)| el(if place % 2 == 1 { "code" } else { "span" }).text(part);
     text.split('`').enumerate().map(part).collect()

@@ -1,4 +1,5 @@
-//! The sandbox at `#sandbox`, and the program beside a lesson's step: the editor with its buttons.
+//! The program editor and its buttons, for the sandbox at `#sandbox` and for lesson steps that show a
+//! program.
 
 pub mod debugger;
 mod divider;
@@ -32,20 +33,20 @@ use crate::shell::address;
 pub use divider::divider;
 use editor::Editor;
 
-/// Its id, in place of a lesson's.
+/// The sandbox's ID, used where a lesson ID is expected.
 pub const ID: &str = drafts::SANDBOX;
 
-/// The text of *New*.
+/// The program template that the *New* button opens.
 const SKELETON: &str = include_str!("sandbox/skeleton.txt");
 
 thread_local! {
-    /// The link that was opened last, if its text could not run.
+    /// The most recently opened link, if its program failed to load.
     static UNRUN: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
-/// Shows the sandbox with its own text, in the guided form or in the Lab.
+/// Opens the sandbox with the learner's own program, in the guided layout or in the Lab.
 pub fn open(page: Page, is_guided: bool) {
-    // A restored session does not say that its program was a lesson's.
+    // A restored session does not record whether its program came from a lesson.
     let is_of_lesson = address::borrowed().is_some_and(|(_, scene)| scene == ID);
     if is_of_lesson || page.read(|model| Subject::of(model).own_program().is_none()) {
         own_run::lend();
@@ -57,12 +58,13 @@ pub fn open(page: Page, is_guided: bool) {
     page.change(Model::open_sandbox);
 }
 
-/// The text in a link to a run of the sandbox.
+/// Returns the program source contained in a link to a sandbox run, if any.
 pub fn program_of(link: &str) -> Option<String> {
     Link::parse(link).ok()?.spec.program().map(str::to_owned)
 }
 
-/// Calls `follow` once a link's text has passed the worker, or has failed to: the editor then says why.
+/// Loads a link's program `text`, then calls `follow` whether or not loading succeeded. On failure, the
+/// editor shows the reason.
 pub fn follow_link(page: Page, link: String, text: String, follow: fn(Page, &str)) {
     let is_decided = interpreter::is_admitted(&text) || interpreter::failure(&text).is_some();
     let show = move |text: &str| {
@@ -70,13 +72,13 @@ pub fn follow_link(page: Page, link: String, text: String, follow: fn(Page, &str
         let is_guided =
             page.is_guided.get_untracked() || page.read(|model| Subject::of(model).own_program().is_none());
         if page.read(|model| model.program().is_some()) {
-            // A lesson on a program would stay around the link's run.
+            // Leave any lesson that has a program, or it would stay open around the linked run.
             page.change(Model::open_sandbox);
         }
         follow(page, &link);
         UNRUN.set(interpreter::failure(text).map(|_| link));
         if !page.is_embedded {
-            // The text is the learner's from here on, so a reload must not bring the link's again.
+            // The learner owns the program from now on, so a reload must not restore the link's version.
             drafts::open(ID, text);
             address::forget();
             page.opened_from.set(String::new());
@@ -93,7 +95,8 @@ pub fn follow_link(page: Page, link: String, text: String, follow: fn(Page, &str
     });
 }
 
-/// Opens the link of this text again, if that could not run before and can now. Returns whether it did.
+/// Reopens the link that contained the program `text`, if the program failed to load earlier and loads now.
+/// Returns whether it was reopened.
 async fn follow_again(page: Page, text: &str) -> bool {
     if interpreter::admit(text).await.is_ok()
         && let Some(link) = UNRUN.take().filter(|link| program_of(link).as_deref() == Some(text))
@@ -105,7 +108,7 @@ async fn follow_again(page: Page, text: &str) -> bool {
     false
 }
 
-/// The sandbox's side of the page.
+/// Builds the sandbox's side panel, with the editor and its toolbars.
 pub fn panel(page: Page) -> El {
     let editor = Editor::new(page);
     let is_guided = page.is_guided.get_untracked();
@@ -141,7 +144,8 @@ pub fn panel(page: Page) -> El {
         .maybe(foot)
 }
 
-/// The editor beside a step that runs a program, below the lines that its fix offers.
+/// Returns a reactive view of the editor for a lesson step that runs a program, below any lines of code that
+/// the step offers as a fix.
 pub fn of_step(page: Page) -> impl Fn() -> Vec<El> {
     let place = page.part(move |model| model.has_step_program().then(|| editor::place(page, model)));
     move || place.get().map(|place| untrack(|| beside_step(page, place.is_some()))).unwrap_or_default()
@@ -161,7 +165,7 @@ fn beside_step(page: Page, is_edited: bool) -> Vec<El> {
         page.send(Msg::Pause);
         page.change(Model::open_sandbox);
     };
-    // A challenge has no lines of its own to fold the text to.
+    // A challenge has no marked lines to which the program could be folded.
     let is_challenge = page.read(|model| model.workload().is_some());
     let is_folded = RwSignal::new(!is_challenge);
     let fold = button("link", move || is_folded.update(|it| *it = !*it))
@@ -169,7 +173,7 @@ fn beside_step(page: Page, is_edited: bool) -> Vec<El> {
         .text(say!("sandbox.whole"));
     let open =
         button("link", take_along).has_by("hidden", move || is_folded.get()).text(say!("sandbox.open"));
-    // An edited program has this button below the stage.
+    // For an editable program, this button is below the stage instead.
     let can_debug = page.part(|model| is_available(model) && invitation(model).is_none() && !is_open(model));
     let debug = button("link", move || debugger::open(page))
         .has_by("hidden", move || is_folded.get() || !can_debug.get())
@@ -191,7 +195,7 @@ fn beside_step(page: Page, is_edited: bool) -> Vec<El> {
     offers::view(page, editor).into_iter().chain([program]).collect()
 }
 
-/// The menu of the lessons' programs.
+/// Builds the menu of example programs taken from the lessons.
 fn examples(editor: Editor) -> [El; 2] {
     let all = RwSignal::new(vec![(name_of(sandbox::DEFAULT, ID), sandbox::DEFAULT.to_owned())]);
     spawn_local(async move {
@@ -205,7 +209,7 @@ fn examples(editor: Editor) -> [El; 2] {
     menu::list_button("quiet", say!("sandbox.examples"), say!("sandbox.none"), Box::new(items))
 }
 
-/// The menu of all that was typed in this browser.
+/// Builds the menu of all program drafts saved in this browser.
 fn earlier(editor: Editor) -> [El; 2] {
     let items = move || drafts::items(ID, name_of_draft, move |text| editor.open(text));
     menu::list_button("quiet", say!("sandbox.earlier"), say!("sandbox.none"), Box::new(items))
@@ -216,7 +220,8 @@ fn name_of_draft(draft: &drafts::Draft) -> String {
     own_cure.unwrap_or_else(|| name_of(&draft.text, &draft.place))
 }
 
-/// A text's first comment, unless that sets up its run.
+/// Returns a program's name: its first leading comment that is not a directive such as `nodes:`, or else
+/// `otherwise`.
 fn name_of(text: &str, otherwise: &str) -> String {
     let is_name = |line: &&str| {
         line.split_whitespace()

@@ -1,4 +1,5 @@
-//! The commands that a frame takes from its host page: `postMessage({ lightcone: { open } })`, `{ step }` and `{ set }`.
+//! The commands that a host page can send to the embedded page: `postMessage({ lightcone: { open } })`, and
+//! likewise `{ step }` and `{ set }`.
 
 use std::time::Duration;
 
@@ -17,13 +18,14 @@ use crate::kit::words::say;
 use crate::session::page::Page;
 use crate::shell::{address, navigation};
 
-/// How often it is checked whether a lesson's text has come.
+/// Interval at which to poll whether a lesson has loaded.
 const POLL: Duration = Duration::from_millis(20);
 
-/// Carries out a command, once the lesson's text has come.
+/// Executes a command from the host page, waiting for the lesson to load if necessary.
 ///
 /// # Errors
-/// Why it is refused.
+///
+/// Returns the reason if the command is rejected.
 pub async fn carry_out(page: Page, command: &JsValue) -> Result<(), String> {
     match entries(command).as_slice() {
         [(name, value)] if name == "open" => open(page, &text(value)).await,
@@ -41,7 +43,7 @@ pub async fn carry_out(page: Page, command: &JsValue) -> Result<(), String> {
     }
 }
 
-/// The fields of an object; none for any other value.
+/// Returns the key-value pairs of a JavaScript object, or an empty list for an array or any other value.
 fn entries(value: &JsValue) -> Vec<(String, JsValue)> {
     if !value.is_object() || Array::is_array(value) {
         return Vec::new();
@@ -53,12 +55,12 @@ fn entries(value: &JsValue) -> Vec<(String, JsValue)> {
     Object::entries(value.unchecked_ref::<Object>()).iter().map(pair).collect()
 }
 
-/// A string as it is, and any other value as JSON.
+/// Returns a JavaScript string unchanged, and any other value as JSON.
 fn text(value: &JsValue) -> String {
     value.as_string().or_else(|| JSON::stringify(value).ok()?.as_string()).unwrap_or_default()
 }
 
-/// Waits for the text of the lesson that is open.
+/// Waits until the current lesson has loaded. Fails if none is open or loading fails.
 async fn loaded(page: Page) -> Result<(), String> {
     loop {
         if !untrack(|| page.screen().without_draw().is_session())
@@ -69,7 +71,7 @@ async fn loaded(page: Page) -> Result<(), String> {
         if page.read(super::is_loaded) {
             return Ok(());
         }
-        // The failure of the lesson before is forgotten once this one is asked for.
+        // Sleep first: the previous lesson's error is cleared only when this one is requested.
         texts::rest(POLL).await;
         if let Some(why) = page.lesson_failed.get_untracked() {
             return Err(say!("lesson.failed", why));
@@ -77,7 +79,7 @@ async fn loaded(page: Page) -> Result<(), String> {
     }
 }
 
-/// Opens a lesson's address.
+/// Navigates to the lesson with the URL fragment `name`, and waits for it to load.
 async fn open(page: Page, name: &str) -> Result<(), String> {
     let route = address::resolve(&format!("#{}", name.trim_start_matches('#'))).await;
     let step = match &route {
@@ -90,7 +92,7 @@ async fn open(page: Page, name: &str) -> Result<(), String> {
     step.map_or(Ok(()), |step| page.read(|model| place(model, &step)).map(drop))
 }
 
-/// The place of the step that a host names.
+/// Resolves a step ID, a step number, `+1` or `-1` to the index of a lesson step.
 fn place(model: &Model, name: &str) -> Result<usize, String> {
     if opening::is_shown(model) {
         return Err(say!("host.not-open").to_owned());
@@ -106,7 +108,7 @@ fn place(model: &Model, name: &str) -> Result<usize, String> {
     place.ok_or_else(|| say!("host.no-step", name, ids = ids.all().join(", ")))
 }
 
-/// Changes all of these settings, or none.
+/// Applies the given settings. If any is invalid, none is applied.
 fn set(page: Page, values: &[(String, JsValue)]) -> Result<(), String> {
     if values.is_empty() {
         return Err(say!("host.no-settings", example = r#"{"set":{"reliable":"broken"}}"#));

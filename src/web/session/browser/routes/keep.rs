@@ -1,6 +1,8 @@
-//! Writes where the learner is into the address, with an entry of the browser's history for each step, page and dialog.
+//! Writes the learner's current location to the URL, adding a browser history entry for each step, page and
+//! dialog.
 //!
-//! The Lab leaves a link or a bare address alone, since a reload brings back its session.
+//! In the Lab, a shared link or a URL without a fragment is left unchanged, because a reload restores the
+//! session anyway.
 
 use lightcone_app::Model;
 use lightcone_app::lab::opening;
@@ -14,11 +16,12 @@ use crate::kit::storage;
 use crate::session::page::Page;
 use crate::shell::address::{BORROWED, fragment, parse, write, write_screen};
 
-/// Keeps the address up to date for as long as the page is there.
+/// Keeps the URL in sync with the session for the lifetime of the page.
 pub fn keep(page: Page) {
-    // A log may open before the scene's lesson has loaded, and neither has a place.
+    // Track `can_run` too: a log may open before the scene's lesson has loaded, and neither state has a
+    // route.
     let moved = page.part(move |model| (place(page, model), Subject::of(model).can_run()));
-    // The address to return to, while a dialog has its own.
+    // The route to restore when a dialog that has its own URL closes.
     let mut behind_dialog = None;
     follow(move || {
         let mut now = parse(&fragment());
@@ -50,11 +53,11 @@ pub fn keep(page: Page) {
         let link = page.opened_from.get_untracked();
         let is_elsewhere = now.is_away() || matches!(now, Route::Debris { .. });
         if is_elsewhere && !(link.is_empty() && page.read(|model| Subject::of(model).can_run())) {
-            // A shared run gets its link back, and a log has no address.
+            // Restore a shared run's link. A log has no URL of its own.
             now = parse(&link);
             write(&now, false);
         }
-        // The memo may be one round of effects behind the screen.
+        // Read the model directly, because the memo may lag the screen by one round of effects.
         let Some((wanted, borrowed)) = page.read(|model| place(page, model)) else { return };
         if storage::setting(BORROWED).unwrap_or_default() != borrowed {
             storage::set_setting(BORROWED, &borrowed);
@@ -66,14 +69,15 @@ pub fn keep(page: Page) {
     });
 }
 
-/// The session's address and the value of [`BORROWED`], unless the address is to stay as it is.
+/// Returns the session's current route and the value for [`BORROWED`], or `None` if the URL should stay
+/// unchanged.
 fn place(page: Page, model: &Model) -> Option<(Route, String)> {
     let Screen::Session(form) = page.screen() else { return None };
-    // A frame shows a link in the guided layout without entering a step.
+    // An embedded page shows a link in the guided layout without entering a lesson step.
     let form = if model.guide().is_shown { form } else { Form::Lab };
     let has_place = match Subject::of(model) {
         Subject::Scene { .. } => model.has_lesson() && !(model.guide().is_cluster() && model.is_moving()),
-        // A frame keeps the link that it shows.
+        // An embedded page keeps the URL of the link that it shows.
         Subject::Sandbox { .. } => !page.is_embedded,
         Subject::Log { .. } => false,
     };
@@ -85,7 +89,8 @@ fn place(page: Page, model: &Model) -> Option<(Route, String)> {
     has_place.then(|| (Route::of_model(model, form), borrowed(model)))
 }
 
-/// Whether no step of its lesson runs the scene, as with the playground's shop. A step's address would open another scene.
+/// Returns whether no step of the current lesson uses the current scene, as with the playground's shop. A
+/// step's URL would then open a different scene.
 fn is_without_step(model: &Model) -> bool {
     let (scene, lesson) = (model.scene().id, model.guide().lesson(model.lesson_id()));
     let mut moments = lesson.into_iter().flat_map(|it| &it.steps).filter_map(|step| step.moment.as_ref());
@@ -94,7 +99,8 @@ fn is_without_step(model: &Model) -> bool {
         && moments.all(|moment| moment.run.scene.id != scene)
 }
 
-/// Whether `wanted` only spells out `now`, or shows its step in another form. A step's number or former id is such an alias.
+/// Returns whether `wanted` is just a more explicit form of the route `now`, or the same step in another
+/// layout. A step's number or former ID counts as an alias.
 fn is_same_place(model: &Model, now: &Route, wanted: &Route) -> bool {
     let is_id = |name: &str| model.guide().ids().all().iter().any(|id| id == name);
     let is_other_step = now.step_name().is_some_and(is_id) && now.step_name() != wanted.step_name();
@@ -103,7 +109,8 @@ fn is_same_place(model: &Model, now: &Route, wanted: &Route) -> bool {
         || now.lesson_id().is_some_and(|id| Some(id) == wanted.lesson_id()) && !is_other_step
 }
 
-/// The value of [`BORROWED`].
+/// Returns the value to store in [`BORROWED`]: the step's URL fragment and the scene's ID, or an empty string
+/// if the scene has the lesson's own ID.
 fn borrowed(model: &Model) -> String {
     let (id, scene) = (model.lesson_id(), model.scene().id);
     if id == scene {

@@ -1,4 +1,4 @@
-//! Opens the session's routes. They win over the form that was used last.
+//! Opens the session's routes. A route overrides the most recently used layout (guided or Lab).
 
 use lightcone_app as app;
 use lightcone_app::route::{Form, LessonRoute, Route};
@@ -16,7 +16,7 @@ use crate::session::page::remark::Remark;
 use crate::session::page::{Page, saving};
 use crate::shell::address::{borrowed, parse};
 
-/// Opens a route that the shell has handed on.
+/// Opens a route that the shell has delegated to the session.
 pub fn open(page: Page, route: Route) {
     match route {
         Route::Lab => {
@@ -34,12 +34,12 @@ pub fn open(page: Page, route: Route) {
         Route::Exercise(id, text) => page.arrange(PageMsg::Exercise(Some((id, text)))),
         Route::Lesson(route) => open_lesson(page, &route),
         Route::Link(link) => follow(page, &link),
-        // The shell opens all others itself.
+        // The shell handles all other routes itself.
         _ => {}
     }
 }
 
-/// Closes all that would cover what a route names.
+/// Closes the dialogs and panels that would cover the content of `route`.
 pub fn close_dialogs(page: Page, route: &Route) {
     if page.read(|model| model.dialog.is_some()) {
         page.grading.set(Grading::Idle);
@@ -61,7 +61,7 @@ fn open_lesson(page: Page, route: &LessonRoute) {
     let is_guided = route.form != Form::Lab || page.is_embedded;
     let is_of_link = page.opened_from.with_untracked(|link| !link.is_empty());
     if is_guided && is_of_link {
-        // What was done in the link may not be stored yet.
+        // Changes made since the link was opened may not be saved yet.
         saving::keep(page, false);
     }
     if is_guided && page.remarks.with_untracked(|remarks| remarks.iter().any(Remark::is_of_link)) {
@@ -73,7 +73,7 @@ fn open_lesson(page: Page, route: &LessonRoute) {
         guided::show(page, is_guided);
         play_from();
     } else {
-        // The Lab or a link may show another run than the step's.
+        // The Lab or a link may be showing a different run from the step's.
         let (at, is_other_run) = page.read(|model| {
             (model.guide().step, is_guided && (is_of_link || !model.guide().is_shown) || route.run.is_some())
         });
@@ -81,7 +81,7 @@ fn open_lesson(page: Page, route: &LessonRoute) {
         guided::show(page, is_guided);
         if is_other_run || step.is_some_and(|step| step != at) {
             play_from();
-            // A host page that opens a step expects it to ask.
+            // A host page that opens a step expects it to ask its question.
             let to = if is_other_run || frame::is_framed() { LessonMsg::Step } else { LessonMsg::Visit };
             page.send(Msg::Guide(to(step.unwrap_or(at))));
         }
@@ -89,13 +89,13 @@ fn open_lesson(page: Page, route: &LessonRoute) {
     page.show(Screen::Session(route.form));
 }
 
-/// Goes to a lesson whose text has yet to come.
+/// Navigates to a lesson that has not loaded yet, remembering the requested step.
 fn ask_for(page: Page, route: &LessonRoute) {
     page.step_wanted.set(route.step.clone());
     page.change(|model| model.open_lesson(route.id));
 }
 
-/// Takes a stored session back to its lesson, if it was left in a step that runs another scene.
+/// Returns a restored session to its lesson, if it was saved in a step that uses a different scene.
 pub fn resume(page: Page) {
     let step = borrowed().filter(|(_, scene)| scene == page.read(|model| model.scene().id));
     if let Some(Route::Lesson(route)) = step.map(|(fragment, _)| parse(&fragment)) {
@@ -103,7 +103,7 @@ pub fn resume(page: Page) {
     }
 }
 
-/// Opens a link. The session that it replaces can be brought back.
+/// Opens a shared link. The user can restore the session that it replaces.
 pub fn follow(page: Page, fragment: &str) {
     match sandbox::program_of(fragment) {
         Some(text) => sandbox::follow_link(page, fragment.to_owned(), text, replace_session),
@@ -111,9 +111,9 @@ pub fn follow(page: Page, fragment: &str) {
     }
 }
 
-/// Opens the run of another screen by its link, which the learner has never seen.
+/// Opens a run from another screen. `fragment` is an internal link that the learner has not seen.
 pub fn go_on_from(page: Page, fragment: &str) {
-    // Only changes that were made in the Lab are stored nowhere else.
+    // Offer to restore the old session only if it has changes from the Lab, which are saved nowhere else.
     let is_own = |model: &Model| {
         !model.is_guided() && model.program().is_none() && model.history().branches().len() > 1
     };
@@ -136,7 +136,7 @@ fn take_over<const OFFERS_WAY_BACK: bool>(page: Page, fragment: &str) {
 }
 
 fn replace_session(page: Page, fragment: &str) {
-    // What was done in the link before this one may not be stored yet.
+    // Changes made since the previous link was opened may not be saved yet.
     saving::keep(page, false);
     let before = saving::text(page);
     let is_opening = Link::parse(fragment).ok().map(|link| link.spec.scene.id == debris::ID);
@@ -144,11 +144,11 @@ fn replace_session(page: Page, fragment: &str) {
         page.arrange(PageMsg::Embed);
     }
     if is_opening == Some(true) {
-        // The tools would hide its picture.
+        // The tools panel would hide the debris scene's picture.
         page.arrange(PageMsg::Close(Panel::Tools));
     }
     if is_opening.is_some_and(|is_opening| is_opening || !page.is_embedded) {
-        // An exact state is shown whole.
+        // Show a link to an exact state with all controls, not in the guided view.
         page.show_session();
         page.send(Msg::Guide(LessonMsg::Show(false)));
     }
@@ -176,7 +176,7 @@ fn replace_session(page: Page, fragment: &str) {
     }
 }
 
-/// The stored session of a link that was opened before, if the learner changed its run or position.
+/// Returns the saved session of a previously opened link, if the learner changed its run or position.
 fn left(fragment: &str) -> Option<Model> {
     let (model, link) = (app::restore(&storage::of_link(fragment)?).ok()?, Link::parse(fragment).ok()?);
     let is_as_it_was = model.history().branches().len() == 1
@@ -185,7 +185,7 @@ fn left(fragment: &str) -> Option<Model> {
     (!is_as_it_was).then_some(model)
 }
 
-/// Opens a link at its start, whatever was done in it before.
+/// Opens a link in its original state, discarding any saved progress.
 pub fn begin(page: Page, fragment: &str) {
     storage::forget_of_link(fragment);
     page.remarks.update(|remarks| remarks.retain(|remark| !remark.is_of_link()));

@@ -1,4 +1,5 @@
-//! What the judge says of the text: the verdict, the learner's own tests, and a run.
+//! The result of checking an exercise: the verdict, the results of the learner's own tests, and an
+//! illustrative run.
 
 use lightcone_app::titles;
 use lightcone_exercises::{Mistake, Test, Verdict};
@@ -10,7 +11,7 @@ use crate::kit::words::say;
 
 impl Writing {
     pub(super) fn answer(self) -> El {
-        // Shown where the task itself scrolls out of sight.
+        // Shown in layouts where the task itself scrolls out of view.
         let reminder =
             el("details").class("reminder").child(el("summary").text(say!("write.task"))).child(self.task());
         el("div")
@@ -21,7 +22,7 @@ impl Writing {
             .shows(move || self.run())
     }
 
-    /// One line that says how it stands.
+    /// Builds the status line with the judge's verdict.
     fn verdict(self) -> El {
         let class = move || {
             let class = self.state.with(|state| match state.verdict() {
@@ -35,7 +36,7 @@ impl Writing {
             self.task.with(|task| task.as_ref().map_or_else(String::new, |task| task.promised.clone()))
         };
         let says = move || match self.is_kept() && self.is_old.get() {
-            // What was typed since may be wrong.
+            // Do not show a stale pass, because the latest edits may be wrong.
             true => line(&State::Judging, ""),
             false => self.state.with(|state| line(state, &promised())),
         };
@@ -49,7 +50,8 @@ impl Writing {
             .shows(move || self.next())
     }
 
-    /// The way to the exercise after this one, once it is solved; or another try, if no answer came.
+    /// Builds a button to the next exercise if this one is solved, or a retry button if the judge did not
+    /// reply.
     fn next(self) -> Vec<El> {
         if self.state.with(|state| matches!(state, State::Failed(_))) {
             let again = move || match self.task.with_untracked(Option::is_some) {
@@ -67,7 +69,7 @@ impl Writing {
         vec![button("primary", move || open(page, next)).text(&say!("write.next", title))]
     }
 
-    /// The smallest run that breaks a promise, or else the example run.
+    /// Builds the view of the smallest failing run, or else of the example run.
     fn run(self) -> Vec<El> {
         let Some(report) = self.state.with(|state| state.report().cloned()) else { return Vec::new() };
         let story = self.task.with(|task| task.as_ref().map(|task| task.story.clone())).unwrap_or_default();
@@ -84,7 +86,7 @@ impl Writing {
         }]
     }
 
-    /// How the learner's own tests went.
+    /// Builds the list of results of the learner's own tests.
     fn tests(self) -> Vec<El> {
         let one = |test: &Test| {
             let class = test.passed.map_or("", |passed| if passed { "passed" } else { "failed" });
@@ -97,7 +99,8 @@ impl Writing {
     }
 }
 
-/// How it stands, in one line. `promised` is what was kept, if all was.
+/// Returns a one-line status of the check. `promised` describes the verified properties, and is included if
+/// the code passed.
 fn line(state: &State, promised: &str) -> String {
     let located = |mistake: Option<&Mistake>, what: &str| match mistake {
         Some(mistake) if mistake.line > 0 => say!("write.line", n = mistake.line, what),

@@ -1,4 +1,5 @@
-//! A run of the learner's code, as a picture that can be stepped and as a list with what was printed.
+//! Shows a run of the learner's code, as a diagram that can be stepped through and as a list with the printed
+//! output.
 
 use lightcone_app::judged;
 use lightcone_diagram::Theme;
@@ -8,7 +9,7 @@ use crate::kit::el::{El, button, el, follow};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
-/// How wide the picture of a run is, in pixels: at most so, and on a phone as wide as the sheet.
+/// Width of a run's diagram, in pixels. In a window narrower than `PHONE`, it fills the dialog instead.
 const WIDTH: f64 = 640.0;
 const PHONE: f64 = 600.0;
 const MARGIN: f64 = 36.0;
@@ -18,7 +19,8 @@ fn width() -> f64 {
     if page < PHONE { page - MARGIN } else { WIDTH }
 }
 
-/// The picture and the list. If something was printed, the list is open and comes first.
+/// Builds a run's diagram and its list of steps. If the code printed anything, the list is expanded and comes
+/// first.
 pub(super) fn view(run: &Run, title: String) -> Vec<El> {
     let mut parts = if run.steps.is_empty() { Vec::new() } else { stepped(run, title) };
     if run.has_printed() {
@@ -29,12 +31,12 @@ pub(super) fn view(run: &Run, title: String) -> Vec<El> {
     parts
 }
 
-/// Lines that the learner's code printed.
+/// Builds the element that shows a program's printed output, or returns `None` if there is none.
 pub(super) fn printed(lines: &[String]) -> Option<El> {
     (!lines.is_empty()).then(|| el("samp").text(&lines.join("\n")))
 }
 
-/// The picture of the run, which can be stepped back and forth, and what happens in each step.
+/// Builds a run's diagram, with buttons to step through it and a description of the current step.
 fn stepped(run: &Run, title: String) -> Vec<El> {
     let all = run.steps.len();
     let shown = RwSignal::new(all);
@@ -59,7 +61,7 @@ fn stepped(run: &Run, title: String) -> Vec<El> {
         .child(step(-1, 0, say!("write.step-back")))
         .child(step(1, all, say!("write.step")))
         .child(el("span").attr("role", "status").shows(says));
-    // What the rings and colours of a chosen event mean.
+    // The legend explains the rings and colours of the highlighted events.
     let marked = run.steps.iter().filter(|step| step.is_marked).count();
     let legend = move || {
         let sentences = [say!("write.legend"), say!("write.legend-two")];
@@ -68,7 +70,7 @@ fn stepped(run: &Run, title: String) -> Vec<El> {
     vec![picture, row, el("p").class("muted small").text_by(legend)]
 }
 
-/// The run as a list, for those who do not see the picture, and for whoever wants to read it.
+/// Builds a collapsible list of a run's steps, as a text alternative to the diagram.
 fn list(run: &Run, summary: &str) -> El {
     let row = |(line, step): (Line, &Step)| {
         el("li")
