@@ -1,8 +1,8 @@
-//! With the feature `page`, builds the page and lists its files for `main.rs` to include. `LIGHTCONE_PAGE` names the folder
-//! of a page that is already built.
+//! The build script. With the `page` feature, it builds the web page and lists its files for `main.rs` to
+//! embed. Set `LIGHTCONE_PAGE` to the folder of a prebuilt page to use that instead.
 //!
-//! For WebAssembly, tells wasm-bindgen's test runner the browser that `CHROMIUM` names. With the feature `split`, keeps the
-//! relocations that the splitter reads.
+//! When targeting WebAssembly, it points wasm-bindgen's test runner at the browser named by `CHROMIUM`. With
+//! the `split` feature, it also keeps the relocations that the splitter needs.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -12,7 +12,7 @@ const BUILT_PAGE: &str = "LIGHTCONE_PAGE";
 const BROWSER: &str = "CHROMIUM";
 const WASM: &str = "wasm32-unknown-unknown";
 
-/// What the page is built from.
+/// The files and folders whose changes trigger a rebuild of the web page.
 const SOURCES: [&str; 6] = ["src", "www", "docs", "xtask", "Cargo.toml", "Cargo.lock"];
 
 fn main() {
@@ -32,13 +32,16 @@ fn main() {
     }
 }
 
-/// The runner takes the browser only from a file of capabilities, so this writes one. Cargo passes `rustc-env` to the runner too.
+/// Makes wasm-bindgen's test runner use the browser named by `CHROMIUM`.
+///
+/// The runner reads the browser's path only from a WebDriver capabilities file. This writes one and passes
+/// its path through `rustc-env`, which Cargo also sets for the runner.
 fn name_browser() -> Result<(), String> {
     const CAPABILITIES: &str = "tests/web/webdriver.json";
     const OPTIONS: &str = "\"goog:chromeOptions\": {";
     println!("cargo::rerun-if-env-changed={BROWSER}");
     let Some(browser) = env::var(BROWSER).ok().filter(|it| !it.is_empty()) else { return Ok(()) };
-    // A copy of the package without its tests still builds the page.
+    // The page must still build from a copy of the package that has no tests.
     let Ok(capabilities) = fs::read_to_string(variable("CARGO_MANIFEST_DIR").join(CAPABILITIES)) else {
         return Ok(());
     };
@@ -95,7 +98,7 @@ fn build_page(root: &Path, out: &Path) -> Result<PathBuf, String> {
     let page = out.join("page");
     let mut cargo = Command::new(variable("CARGO"));
     cargo.args(["run", "--locked", "--package", "xtask", "--", "page-for-program"]).arg(&page);
-    // These describe the native build, and would be wrong for the page.
+    // These variables describe the native build and would be wrong for the page.
     let outer =
         ["CARGO_FEATURE_", "CARGO_CFG_", "CARGO_BUILD_TARGET", "CARGO_ENCODED_RUSTFLAGS", "RUSTC_WORKSPACE_"];
     for (name, _) in env::vars_os() {
@@ -103,12 +106,12 @@ fn build_page(root: &Path, out: &Path) -> Result<PathBuf, String> {
             cargo.env_remove(name);
         }
     }
-    // The cargo that runs this script holds the locks of its own folders.
+    // Use a separate target folder, because the outer Cargo holds the locks on its own.
     cargo.env("CARGO_TARGET_DIR", out.join("target")).env("CARGO_BUILD_BUILD_DIR", out.join("target"));
     // Cargo reads this script's stdout as instructions.
     match cargo.stdout(io::stderr()).status() {
         Ok(status) if status.success() => Ok(page),
-        // Only after a panic does cargo show the script's stderr, which says why.
+        // Cargo shows this script's stderr, which explains the failure, only after a panic.
         failure => panic!("the page could not be built ({failure:?}). Fix the error above, {way_out}."),
     }
 }
@@ -118,7 +121,8 @@ fn has_wasm_target() -> bool {
     said.is_ok_and(|said| Path::new(String::from_utf8_lossy(&said.stdout).trim()).is_dir())
 }
 
-/// Adds a line of Rust for each file below `folder`. Compressed copies gain nothing on loopback.
+/// Appends an `include_bytes!` entry to `list` for each file under `folder`. Skips precompressed copies,
+/// which are of no use when serving on loopback.
 fn list_files(folder: &Path, prefix: &str, list: &mut String) -> io::Result<()> {
     let mut entries = fs::read_dir(folder)?.collect::<io::Result<Vec<_>>>()?;
     entries.sort_by_key(fs::DirEntry::file_name);
@@ -133,7 +137,7 @@ fn list_files(folder: &Path, prefix: &str, list: &mut String) -> io::Result<()> 
     Ok(())
 }
 
-/// A variable that cargo sets for every build script.
+/// Reads an environment variable that Cargo sets for every build script.
 fn variable(name: &str) -> PathBuf {
     env::var_os(name).unwrap_or_else(|| panic!("cargo sets {name}")).into()
 }

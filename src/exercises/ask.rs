@@ -1,44 +1,44 @@
-//! What a page asks of the judge and is answered, as plain data. Must not know how it travels.
+//! The requests and responses between the page and the judge. Must not depend on how they are transported.
 
 use serde::{Deserialize, Serialize};
 
 use crate::Report;
 
-/// What the page asks: about an exercise, or about a text for it.
+/// A request from the page to the judge, either to fetch an exercise or to check a solution.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Ask {
     /// The exercise's id.
     pub exercise: String,
-    /// What is to be judged; nothing to get the exercise itself.
+    /// The source code to check, or `None` to fetch the exercise's description.
     pub text: Option<String>,
 }
 
-/// What the worker answers.
+/// The judge worker's response to an `Ask` request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Answer {
-    /// The exercise.
+    /// The description of the requested exercise.
     Task(Task),
-    /// How the text was judged.
+    /// The result of checking the submitted code.
     Judged(Report),
-    /// There is no such exercise.
+    /// No exercise has the requested ID.
     Unknown,
 }
 
-/// An exercise in words.
+/// The description of an exercise as shown to the learner, with starter code, hints and a solution.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Task {
-    /// Its title.
+    /// The exercise's display title.
     pub title: String,
-    /// What is to be written, and what is promised.
+    /// A description of what the learner must implement and what must be guaranteed.
     pub task: String,
-    /// What was kept, if all was.
+    /// The guarantee that a correct solution satisfies, shown when all runs pass.
     pub promised: String,
-    /// The text to begin with.
+    /// The starter code.
     pub given: String,
-    /// Hints, the milder one first.
+    /// Hints, the less revealing one first.
     pub hints: Vec<String>,
-    /// What happens in the example run.
+    /// A description of what happens in the exercise's example run.
     pub story: String,
-    /// A solution.
+    /// The source code of a model solution.
     pub solution: String,
 }

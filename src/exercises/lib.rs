@@ -1,6 +1,10 @@
-//! The titles of the exercises, and what the judge is asked and answers, as plain data.
+//! Plain data types for communicating with the judge, which checks learners' solutions.
 //!
-//! The page depends on this package and not on `lightcone-judge`, which brings the interpreter along.
+//! The page sends an [`Ask`] and receives an [`Answer`], which holds an exercise's [`Task`] or a [`Report`]
+//! with a [`Verdict`]. [`TITLES`] lists the exercises, and [`sandbox`] defines the protocol between the
+//! simulator and the interpreter.
+//!
+//! The page depends on this package rather than on `lightcone-judge`, which would pull in the interpreter.
 
 // The tests of this package are native. Those for WebAssembly are in `tests/web`.
 #![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
@@ -18,7 +22,7 @@ pub use ask::{Answer, Ask, Task};
 pub use run::{Kind, Line, Partition, Run, Step};
 pub use verdict::{Broken, Mistake, Report, Test, Verdict};
 
-/// The texts of this package, for `say!`.
+/// This package's catalogue of translatable strings, used by `say!`.
 #[doc(hidden)]
 pub const WORDS: lightcone_words::Catalogue = lightcone_words::catalogue!(include_str!("words.txt"));
 use lightcone_words::english as plain_text;

@@ -1,88 +1,90 @@
-//! A run as it is shown: who did what, with the learner's own stamps.
+//! A run of an exercise in displayable form: its events, with the timestamps that the learner's code
+//! produced.
 
 use lightcone_words::{say, translated};
 use serde::{Deserialize, Serialize};
 
-/// What happened, in order.
+/// A run of an exercise in displayable form: its nodes and its sequence of events.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Run {
     /// The names of the nodes.
     pub nodes: Vec<String>,
-    /// One event after the other.
+    /// The run's events, in order.
     pub steps: Vec<Step>,
-    /// What the learner's code printed before the first event, line by line.
+    /// The lines that the learner's code printed before the first event.
     #[serde(default)]
     pub printed: Vec<String>,
-    /// The partition, if the run has one.
+    /// The network partition during the run, if any.
     #[serde(default)]
     pub partition: Option<Box<Partition>>,
 }
 
-/// Some nodes are cut off from the others for some steps. What is sent across meanwhile is lost.
+/// A temporary network partition that separates some nodes from the rest. Messages sent across it are lost.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Partition {
-    /// The nodes on one side.
+    /// Indices of the nodes on one side of the partition.
     pub nodes: Vec<usize>,
-    /// The first step during it.
+    /// Index of the first step during the partition.
     pub from: usize,
-    /// The first step after it has healed.
+    /// Index of the first step after the partition has healed.
     pub to: usize,
 }
 
 impl Partition {
-    /// Whether a message between two nodes is lost that leaves in this step.
+    /// Returns whether the partition drops a message sent from node `from` to node `to` at the given step.
     #[must_use]
     pub fn loses(&self, step: usize, from: usize, to: usize) -> bool {
         (self.from..self.to).contains(&step) && self.nodes.contains(&from) != self.nodes.contains(&to)
     }
 }
 
-/// One event.
+/// One event in a run of an exercise.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Step {
-    /// The node where it happened.
+    /// Index of the node at which the event happened.
     pub node: usize,
-    /// What happened.
+    /// Whether the event is a local event, a send or a receive.
     pub kind: Kind,
-    /// What stands beside it: the learner's stamp, or what was decided. May be empty.
+    /// The annotation shown next to the event: the timestamp or decision from the learner's code. May be
+    /// empty.
     pub stamp: String,
-    /// Whether it is one of those that are wrong.
+    /// Whether the event is highlighted as part of a violation.
     pub is_marked: bool,
-    /// What the learner's code printed at this event, line by line.
+    /// The lines that the learner's code printed during this event.
     #[serde(default)]
     pub printed: Vec<String>,
 }
 
 impl Step {
-    /// An event that is not marked and at which nothing was printed.
+    /// Creates an event with no highlighting and no printed output.
     #[must_use]
     pub fn new(node: usize, kind: Kind, stamp: impl Into<String>) -> Self {
         Self { node, kind, stamp: stamp.into(), is_marked: false, printed: Vec::new() }
     }
 }
 
-/// What an event is.
+/// The kind of an event: local, send or receive.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Kind {
-    /// Something that nobody else sees, in a few words, or in none.
+    /// A local event, with a short label that may be empty.
     Does(String),
-    /// A message leaves, to so many nodes, with these words or none.
+    /// A send event: the indices of the receivers, and a message label that may be empty.
     Sends(Vec<usize>, String),
-    /// The message arrives that left in the step of this place.
+    /// A receive event, with the index of the step that sent the message.
     Gets(usize),
 }
 
-/// A step in words, for a list.
+/// A textual description of one event, for showing a run as a list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Line {
-    /// The node where it happened.
+    /// Name of the node at which the event happened.
     pub node: String,
-    /// What happened.
+    /// A description of the event.
     pub what: String,
-    /// The learner's stamp, or what was decided.
+    /// The timestamp or decision that the learner's code produced for the event.
     pub stamp: String,
-    /// Whether it is one of those that are wrong.
+    /// Whether the event is highlighted as part of a violation.
     pub is_marked: bool,
 }
 
@@ -98,19 +100,19 @@ impl std::fmt::Display for Line {
 }
 
 impl Run {
-    /// A run without a partition.
+    /// Creates a run without a network partition.
     #[must_use]
     pub fn new(nodes: Vec<String>, steps: Vec<Step>) -> Self {
         Self { nodes, steps, ..Self::default() }
     }
 
-    /// Whether the learner's code printed anything in it.
+    /// Returns whether the learner's code printed anything during the run.
     #[must_use]
     pub fn has_printed(&self) -> bool {
         !self.printed.is_empty() || self.steps.iter().any(|step| !step.printed.is_empty())
     }
 
-    /// The run as a list, one event a line.
+    /// Describes the run as text, with one line per event.
     #[must_use]
     pub fn lines(&self) -> Vec<Line> {
         let what = |place: usize, step: &Step| match &step.kind {
@@ -142,7 +144,7 @@ impl Run {
     }
 }
 
-/// What a message is called in a sentence.
+/// Returns a message's label in quotes, or a generic phrase if the label is empty.
 fn named(words: &str) -> String {
     if words.is_empty() { translated!("judge.message").to_owned() } else { say!("judge.quoted", words) }
 }

@@ -1,6 +1,8 @@
-//! What the simulator and the interpreter exchange in the sandbox, where they may be two WebAssembly modules.
+//! The sandbox's protocol between the simulator and the interpreter, which may run in separate WebAssembly
+//! modules.
 //!
-//! Each [`Request`] gets one [`Reply`]. Natively they are passed as they are, and between modules encoded with postcard.
+//! Each [`Request`] gets one [`Reply`]. They are passed directly in native builds, and encoded with postcard
+//! between modules.
 
 mod reply;
 mod request;
@@ -13,17 +15,18 @@ pub use reply::{
 pub use request::{Call, HandlerCall, Input, NodeView, Request, Traitor};
 pub use wire::Bytes;
 
-/// The Rust that is appended to a learner's text. Its first line marks where the text ends.
+/// The source of the `Net` API, which is appended to every sandbox program. Its first line marks the end of
+/// the learner's code.
 pub const NET: &str = include_str!("net.txt");
 
-/// The function that rewrites what a traitor's second face sends.
+/// Name of the learner's function that falsifies the messages of a Byzantine node.
 #[doc(hidden)]
 pub const LIE: &str = "lie";
 
-/// How long a text may be, in bytes.
+/// Maximum size of a sandbox program's source code, in bytes.
 pub const MAX_TEXT: usize = 32_000;
 
-/// The learner's part of a text that may have been downloaded with [`NET`] appended.
+/// Returns the learner's own code, without the [`NET`] code that a downloaded program has appended.
 pub fn own_part(text: &str) -> &str {
     let mark = NET.lines().next().unwrap_or(NET);
     text.find(mark).map_or(text, |end| &text[..end])

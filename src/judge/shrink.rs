@@ -1,4 +1,4 @@
-//! Makes a run smaller for as long as it still goes wrong, and chooses the smallest of several.
+//! Shrinks failing runs, and picks the smallest of several counterexamples.
 
 use std::ops::Range;
 
@@ -6,15 +6,17 @@ use lightcone_interpreter::{Diagnostic, Program, When};
 
 use crate::{Broken, STEPS};
 
-/// How many seeds are drawn after the first that goes wrong, for a run that is smaller.
+/// Number of further seeds tried after the first failure, in search of a smaller counterexample.
 const FURTHER: usize = 60;
 
-/// What came of playing some acts: those that were done up to where it went wrong, and what went wrong.
+/// The result of replaying actions: `None` if they pass, or the actions up to the failure together with that
+/// failure.
 pub(crate) type Played<A, B> = Option<(Vec<A>, B)>;
 
-/// Leaves out half of the acts, then smaller parts, down to one after the other, until none can be missed.
+/// Shrinks a failing sequence by removing chunks of actions, from half the sequence down to single actions,
+/// until no more can be removed.
 ///
-/// `play` skips an act that is not possible any more, such as the arrival of a message that was left out.
+/// `play` must skip actions that have become impossible, such as the delivery of a removed message.
 pub(crate) fn smaller<A: Clone, B>(
     acts: Vec<A>,
     found: B,
@@ -44,11 +46,14 @@ pub(crate) fn smaller<A: Clone, B>(
     }
 }
 
-/// What drawn runs gave: the smallest that is broken, or how many were kept.
+/// The result of random testing: `Ok` with the smallest counterexample and its extra data, or `Err` with the
+/// number of runs that passed.
 pub(crate) type Drawn<T> = Result<(Broken, T), u64>;
 
-/// The smallest broken run that these seeds give, or a few more after the first. `draw` gives the run of a seed, if it is broken,
-/// and with it whatever else is to be kept. A program that takes long is tried with fewer seeds.
+/// Tries `seeds` until a few after the first failure, and returns the smallest counterexample.
+///
+/// `draw` executes the run for one seed and, if it fails, returns the counterexample with any extra data.
+/// Slow programs are tested with fewer seeds.
 pub(crate) fn smallest<T>(
     program: &Program,
     seeds: Range<u64>,
@@ -72,7 +77,7 @@ pub(crate) fn smallest<T>(
                 more = more.min(FURTHER);
             }
             Ok(None) => kept += 1,
-            // It may be right, and cannot be followed to its end here.
+            // The program may be correct, but it exceeds the interpreter's call depth.
             Err(fault) if fault.when == When::Deep => {}
             Err(fault) => return Err(fault),
         }

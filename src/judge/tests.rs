@@ -1,5 +1,5 @@
-//! Every right solution passes, every mistake is answered by a run as small as it can be, and `rustc` says the same of
-//! each file as the interpreter.
+//! Tests that every correct solution passes, that every wrong one gets a minimal counterexample, and that the
+//! interpreter agrees with `rustc` on all of them.
 
 mod compiled;
 mod reports;
@@ -8,20 +8,21 @@ use lightcone_interpreter::{Program, Value};
 
 use crate::{ALL, Exercise, SEEDS, Verdict};
 
-/// What stands in a given text where something is missing.
+/// The placeholder macro call that marks missing parts of the starter code.
 const GAP: &str = concat!("to", "do!()");
 
-/// A text below `exercises/`, with its title.
+/// A sample solution from `exercises/`, with its title.
 struct Written {
     title: String,
     text: String,
 }
 
-/// What stands in a file of solutions, each below a line `//// title`.
+/// Loads the sample solutions in `file`, each of which starts with a `//// title` line.
 ///
-/// A text without `struct` fills the gaps of the given text, one after the other, with `--` between.
+/// A solution without a `struct` consists of snippets separated by `--`, which fill the starter code's
+/// placeholders in order.
 fn written(exercise: &Exercise, file: &str) -> Vec<Written> {
-    // The manifest is this package's, or that of `tests/units`.
+    // This path must work from this package and from `tests/units`.
     let path = format!("{}/../../src/judge/exercises/{}/{file}.txt", env!("CARGO_MANIFEST_DIR"), exercise.id);
     let all = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
     let parts = all.split("//// ").skip(1).map(|part| {
@@ -46,7 +47,7 @@ fn run_in_lines(run: &crate::Run) -> String {
     run.lines().iter().map(|line| format!("  {} {} {}\n", line.node, line.what, line.stamp)).collect()
 }
 
-/// What a storage that looks at tokens of writes answers, by hand.
+/// Compares the model solution's decisions on fencing tokens with explicit expected values.
 #[test]
 fn the_storage_takes_writes_by_their_tokens() {
     let program = Program::read(crate::lease::LEASE.solution).expect("the solution can be read");
@@ -69,7 +70,8 @@ fn the_storage_takes_writes_by_their_tokens() {
     }
 }
 
-/// A right solution with long loops is tried as often as there is time for, or refused with what it took and what there is.
+/// A correct but slow solution is either tested with as many runs as the budget allows, or rejected with its
+/// step count and the limit.
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
 fn long_loops_are_judged_or_refused_by_name() {
@@ -97,7 +99,7 @@ fn long_loops_are_judged_or_refused_by_name() {
     }
 }
 
-/// Learners give the parts of a message names, and count nodes from 1.
+/// Covers two common learner mistakes: giving `Message` named fields, and numbering nodes from 1.
 #[test]
 fn what_was_given_is_told_in_full() {
     let elector = Exercise::find("elector").expect("it is there");
@@ -111,7 +113,7 @@ fn what_was_given_is_told_in_full() {
     assert!(broken.why.ends_with("the last one, S2, is node 1."), "{}", broken.why);
 }
 
-/// The learner's `usize` has 64 bits, also where the host's has 32.
+/// An interpreted `usize` has 64 bits even on a 32-bit host.
 #[test]
 fn a_node_that_is_not_there_is_named_by_its_full_number() {
     let elector = Exercise::find("elector").expect("it is there");
@@ -120,7 +122,7 @@ fn a_node_that_is_not_there_is_named_by_its_full_number() {
     assert!(broken.why.contains("node 1099511627776,"), "{}", broken.why);
 }
 
-/// A loop that comes to no end for larger numbers alone is no long loop.
+/// A loop that is infinite only for larger inputs must count as a failure, not as a slow solution.
 #[test]
 fn a_loop_without_end_is_found_where_numbers_are_larger() {
     let lamport = Exercise::find("lamport").expect("it is there");
@@ -131,7 +133,7 @@ fn a_loop_without_end_is_found_where_numbers_are_larger() {
     assert!(broken.why.contains("still running after 100000 steps"), "{}", broken.why);
 }
 
-/// Large numbers are brought by a peer or counted by the bus: nobody is called 65,536 times for them.
+/// The judge injects large counters directly instead of calling the solution 65,536 times.
 #[test]
 fn counts_of_two_bytes_are_caught_in_few_steps() {
     for (id, title) in [

@@ -1,4 +1,4 @@
-//! What the interpreter answers. Its texts hold no control characters.
+//! The interpreter's replies to the simulator. Their strings contain no control characters.
 
 use std::ops::Range;
 
@@ -7,123 +7,130 @@ use serde::{Deserialize, Serialize};
 use super::Bytes;
 use crate::Mistake;
 
-/// The answer to the [`Request`](super::Request) of the same name.
+/// The interpreter's reply to a [`Request`](super::Request). Most variants answer the request of the same
+/// name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Reply {
-    /// To any request: the text cannot run.
+    /// The program is invalid and cannot run. Any request can get this reply.
     Refused(Failure),
-    /// To any request: its bytes make no sense, or there is no such thing as it asks for.
+    /// The request could not be decoded, or the requested item does not exist. Any request can get this
+    /// reply.
     Nothing,
-    /// The text can run.
+    /// The program compiled and can run.
     Read,
-    /// The findings.
+    /// The results of linting the program and running its tests.
     Review {
-        /// The functions that can reach an assertion.
+        /// The handlers and checks that contain an assertion, directly or through the functions they call.
         asserting: Vec<Entry>,
-        /// Code that has no effect on a run.
+        /// Warnings about code that has no effect on a run.
         warnings: Vec<Mistake>,
         /// The `#[test]` functions that fail.
         failed_tests: Vec<Mistake>,
     },
-    /// Names from the type `Message`.
+    /// The variant names defined by the program's `Message` type.
     Kinds {
-        /// The label of each variant.
+        /// The label of each variant of `Message`.
         labels: Vec<String>,
-        /// The variants of the first enum without data that a message begins with. They are what a traitor lies about.
+        /// The values that a traitor can lie about: the variant names of the first fieldless enum that is the
+        /// first field of a message.
         values: Vec<String>,
     },
-    /// What the call did.
+    /// The outcome of running a handler or check.
     Call(Outcome),
-    /// The lines.
+    /// The source lines that the call executed.
     Lines(Lines),
-    /// The node.
+    /// Index of the node responsible for a failed `at_end` check.
     Culprit(u16),
-    /// The labels of the rows, the latest read first.
+    /// The card row labels of the node fields that a check read, most recently read first.
     RowsRead(Vec<String>),
-    /// A state.
+    /// A node's state, formatted for display.
     Show {
-        /// As JSON.
+        /// The node's state as JSON.
         json: String,
-        /// As the rows of a card.
+        /// The node's state as the rows of its card (state panel).
         rows: Vec<Row>,
     },
-    /// The state's head, then a part for each field, with structs taken apart. Joined they are the state.
+    /// A serialised node state in pieces: the header, then one piece per field, with nested structs
+    /// flattened. Concatenating them gives the state.
     Split(Vec<Vec<u8>>),
-    /// The differences.
+    /// The differences between two node states.
     Compare(Vec<Change>),
-    /// One for each part of `Split` after the head.
+    /// Every field of a node as text, in the same order as the pieces of `Split` after the header.
     Fields(Vec<FieldText>),
-    /// A message.
+    /// A message, formatted for display.
     Describe {
-        /// As JSON.
+        /// The message as JSON.
         json: String,
-        /// As the text on its arrow.
+        /// The short label shown on the message's arrow.
         chip: String,
     },
-    /// The text.
+    /// A message formatted with its field names.
     Quote(String),
-    /// The changed message.
+    /// The serialised message after one of its numbers was altered.
     Forge(Bytes),
-    /// What the text takes from `Net`.
+    /// Whether the program depends on clocks or randomness.
     Inputs {
-        /// Whether it names `net.now` or `net.wall`.
+        /// Whether the program uses `net.now` or `net.wall`.
         reads_clock: bool,
-        /// Whether it draws a random number.
+        /// Whether the program uses random numbers.
         draws: bool,
     },
 }
 
-/// What a call did.
+/// The result of running a handler or check: the new state, side effects, cost and any failure.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Outcome {
-    /// What ran, with its first and last line; `None` if the text lacks it, or the message was rejected.
+    /// The function that ran, with its first and last source lines. `None` if the program does not define it
+    /// or the message was rejected.
     pub function: Option<(Entry, (u32, u32))>,
-    /// The steps of that function, and one for each byte that it was given.
+    /// The cost of the call: its interpreter steps, plus one for each byte of input.
     pub steps: u64,
-    /// The steps of `fn lie`.
+    /// Interpreter steps spent in `fn lie`, which falsifies a Byzantine node's messages.
     pub lie_steps: u64,
-    /// What was printed, the write to the disk, and then the commands in order. After a failure only what was printed.
+    /// The call's side effects: printed lines, then any disk write, then its commands in order. A failed call
+    /// has only printed lines.
     pub effects: Vec<Effect>,
-    /// The node as a handler has left it, even one that failed halfway: see [`Outcome::new_state`].
+    /// The node's serialised state after a handler ran, even one that failed partway. See also
+    /// [`Outcome::new_state`].
     pub state: Option<Bytes>,
-    /// Whether the input was no message.
+    /// Whether the input was rejected because it could not be decoded as a message.
     pub is_rejected: bool,
-    /// Why it did not return.
+    /// The error that stopped the call, or `None` if it succeeded.
     pub failure: Option<Box<Failure>>,
 }
 
-/// A function that the simulator calls.
+/// An entry point of a sandbox program: a handler or check that the simulator calls.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Entry {
-    /// `Node::start`
+    /// The `Node::start` handler, called when a node starts or restarts.
     Start,
-    /// `Node::message`
+    /// The `Node::message` handler, called when a message arrives.
     Message,
-    /// `Node::timer`
+    /// The `Node::timer` handler, called when a timer fires.
     Timer,
-    /// `Node::request`
+    /// The `Node::request` handler, called when a client's request arrives.
     Request,
-    /// `always`
+    /// The `always` function, which checks invariants throughout a run.
     Always,
-    /// `at_end`
+    /// The `at_end` function, which checks the final state of a run.
     AtEnd,
 }
 
-/// Why a call or the reading of a text has stopped.
+/// An error from compiling a sandbox program or from running one of its functions.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Failure {
-    /// Where and what.
+    /// The error's source position and message.
     pub mistake: Mistake,
-    /// If not, a bound was exceeded or the text cannot be read.
+    /// `true` if the program panicked, and `false` if it exceeded a limit or did not compile.
     pub is_panic: bool,
 }
 
-/// Something that a call did besides changing its node.
+/// A side effect of a call, such as sending a message or setting a timer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Effect {
-    /// The line of the command; 0 for a print or a write.
+    /// Source line of the command that caused the effect, or 0 for printing and disk writes.
     pub line: u32,
-    /// What it is.
+    /// The kind of side effect, with its data.
     pub kind: EffectKind,
 }
 
@@ -132,120 +139,120 @@ pub struct Effect {
 pub enum EffectKind {
     /// Prints a line.
     Print(String),
-    /// Writes a state that holds the field `disk`.
+    /// Persists the node's `disk` field, given as a serialised state.
     Disk(Bytes),
     /// Sends a message, or answers a client.
     Send {
-        /// The receiver.
+        /// Index of the receiving node or client.
         to: u16,
-        /// That of its event.
+        /// The label of the send event.
         label: Label,
-        /// The payload.
+        /// The serialised message.
         message: Bytes,
     },
     /// Sets or cancels a timer.
     Timer {
-        /// Its name.
+        /// The timer's name.
         name: String,
-        /// `None` cancels it.
+        /// The delay in milliseconds, or `None` to cancel the timer.
         ms: Option<u32>,
     },
-    /// Makes a local event.
+    /// Records a local event with the given label.
     Note(Label),
 }
 
 /// The label of an event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Label {
-    /// Its word.
+    /// The text of the label.
     pub word: String,
-    /// The number beside that.
+    /// An optional number shown after the label's text.
     pub number: Option<u32>,
 }
 
-/// A field on a card.
+/// One field of a node, as displayed on its card (state panel).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Row {
-    /// Its name.
+    /// The field's name.
     pub label: String,
-    /// How it is drawn.
+    /// The display style of the row.
     pub kind: RowKind,
-    /// Its value, or its items.
+    /// The field's formatted value, or one string per item if it is a collection.
     pub cells: Vec<String>,
 }
 
-/// The kinds of [`Row`].
+/// The display style of a [`Row`], chosen by the field's type.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RowKind {
-    /// One value, or none.
+    /// A single value, or an empty `Option`.
     Value,
-    /// A list of counts.
+    /// A list of unsigned integers, such as a vector clock.
     Vector,
     /// A set or a map.
     Keys,
-    /// Any other list.
+    /// A list of anything other than unsigned integers.
     Queue,
 }
 
-/// A difference between two states.
+/// A change to one field between two states of a node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Change {
-    /// The place of its part in [`Reply::Split`].
+    /// Index of the changed field's piece in [`Reply::Split`].
     pub field: usize,
-    /// `log [] → [7]`
+    /// A description of the change, such as `log [] → [7]`.
     pub text: String,
-    /// The same for a label.
+    /// A shortened description of the change, for use as a label.
     pub tag: String,
 }
 
 /// A field of a node as text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FieldText {
-    /// Its path: `disk.log`.
+    /// The field's dotted path, such as `disk.log`.
     pub name: String,
-    /// In the new state.
+    /// The field's value in the new state.
     pub value: String,
-    /// In the old state, if it differs there.
+    /// The field's previous value, or `None` if it is unchanged.
     pub old: Option<String>,
 }
 
-/// What a call ran of the learner's text.
+/// The line coverage of one call in the learner's source code.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Lines {
-    /// In order, counted from 1. Lines with only brackets or comments are left out.
+    /// The executed lines, 1-based and in ascending order. Lines with only brackets or comments are omitted.
     pub ran: Vec<u32>,
-    /// The parts of those lines that did not run.
+    /// The parts of executed lines that did not run.
     pub skipped: Vec<Skipped>,
 }
 
-/// A part of a line, such as the block of `if stale { return; }`.
+/// A part of a source line that did not run, such as the block in `if stale { return; }`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Skipped {
-    /// The line.
+    /// The 1-based line number.
     pub line: u32,
-    /// In characters, counted from 1.
+    /// The skipped columns, 1-based and counted in characters.
     pub columns: Range<u32>,
 }
 
 impl Outcome {
-    /// The state with which the run goes on, if a handler has returned.
+    /// Returns the node's new state if a handler returned successfully.
     pub fn new_state(&self) -> Option<&Bytes> {
         self.state.as_ref().filter(|_| self.failure.is_none())
     }
 
-    /// That of its failure.
+    /// Returns the position and message of the error, if the call failed.
     pub fn mistake(&self) -> Option<&Mistake> {
         self.failure.as_ref().map(|failure| &failure.mistake)
     }
 
-    /// The first line of its function, or 0.
+    /// Returns the first source line of the function that ran, or 0 if none did.
     pub fn first_line(&self) -> u32 {
         self.function.map_or(0, |(_, (first, _))| first)
     }
 }
 
 impl Entry {
-    /// Its name in the text.
+    /// Returns the function's name in the learner's source code.
     pub fn name(self) -> &'static str {
         match self {
             Self::Start => "start",

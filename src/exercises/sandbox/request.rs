@@ -1,141 +1,146 @@
-//! What the simulator asks the interpreter about a text.
+//! The simulator's requests to the interpreter about a sandbox program.
 
 use serde::{Deserialize, Serialize};
 
 use super::Bytes;
 
-/// A question about a text. Its answer is the [`Reply`](super::Reply) of the same name.
+/// A request to the interpreter about a sandbox program, answered by the [`Reply`](super::Reply) variant of
+/// the same name.
 ///
-/// A state is a whole node, what a node last wrote to its disk, or empty for the default node.
+/// A serialised state holds either a whole node or only what the node last wrote to disk. An empty state
+/// stands for the default node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Request {
-    /// Only reads the text.
+    /// Compiles the program without running any handler.
     Read {
-        /// Whether the header has traitors, so that `fn lie` counts.
+        /// Whether the program's header declares Byzantine nodes. Errors in `fn lie` are reported only if it
+        /// does.
         has_traitors: bool,
     },
-    /// What the text leaves unchecked.
+    /// Lints the program for unused functions and missing assertions, and runs its tests.
     Review {
-        /// As for `Read`.
+        /// Whether the program's header declares Byzantine nodes.
         has_traitors: bool,
     },
-    /// The variants of `Message`.
+    /// Lists the variants of the program's `Message` type.
     Kinds,
     /// Runs a handler or a check.
     Call(Call),
-    /// The lines that a call runs.
+    /// Finds the source lines that a call executes.
     Lines(Call),
-    /// The node that a failure of `at_end` is about.
+    /// Finds the node responsible for a failed `at_end` check.
     Culprit(Vec<NodeView>),
-    /// Which rows of a card a check reads.
+    /// Finds the node fields that a check reads, as labels of card rows.
     RowsRead(Call),
-    /// A state for a card.
+    /// Formats a node's serialised state for display.
     Show(Bytes),
-    /// A state in parts.
+    /// Splits a node's serialised state into one piece per field.
     Split(Bytes),
-    /// How an old and a new state differ, in few characters.
+    /// Briefly describes the differences between an old and a new node state.
     Compare(Bytes, Bytes),
-    /// All fields of an old and a new state.
+    /// Formats every field of a node, given its old and its new state.
     Fields(Bytes, Bytes),
-    /// A message for its arrow.
+    /// Formats a message as JSON and as the label of its arrow in the diagram.
     Describe(Bytes),
-    /// A message with the names of its fields.
+    /// Formats a message with its field names.
     Quote {
-        /// It may also be a workload's request or answer.
+        /// The serialised message, which may also be a client's request or a response to one.
         message: Bytes,
-        /// Whether it is shortened for a sentence.
+        /// Whether to abbreviate the message for use in a sentence.
         is_short: bool,
     },
-    /// A message with one number changed.
+    /// Tampers with a message by changing one of its numbers.
     Forge {
-        /// The original.
+        /// The original serialised message.
         message: Bytes,
-        /// Picks the number.
+        /// A random value that selects which number in the message to change.
         random: u16,
     },
-    /// What the handlers depend on besides their state and their input.
+    /// Asks whether the program depends on clocks or randomness.
     Inputs,
 }
 
-/// A call of a learner's function, with all that its outcome depends on.
+/// A call to a learner's handler or check, with all the inputs that determine its outcome.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Call {
-    /// Of a node's handler.
+    /// A call to one of a node's handlers.
     Handler(HandlerCall),
-    /// Of `always`.
+    /// A call to the `always` check, with the state of every node.
     Always(Vec<NodeView>),
-    /// Of `at_end`.
+    /// A call to the `at_end` check, with the state of every node.
     AtEnd(Vec<NodeView>),
 }
 
-/// A node takes an input.
+/// The inputs to one call of a node's handler.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HandlerCall {
-    /// The node.
+    /// Index of the node that runs the handler.
     pub me: u16,
-    /// How many there are, without a workload's clients.
+    /// Number of nodes, excluding a workload's clients.
     pub nodes: u16,
-    /// The node before the call.
+    /// The node's serialised state before the call.
     pub state: Bytes,
-    /// It decides which handler runs.
+    /// The triggering event, which determines the handler to run.
     pub input: Input,
-    /// The monotonic clock in ms.
+    /// The node's monotonic clock, in milliseconds.
     pub now: i64,
-    /// The wall clock in ms.
+    /// The node's wall clock, in milliseconds.
     pub wall: i64,
-    /// For `Net::random`.
+    /// The seed for `Net::random`.
     pub seed: u64,
-    /// `None` for an honest node.
+    /// The node's Byzantine behaviour, or `None` if it is honest.
     pub traitor: Option<Traitor>,
 }
 
-/// What a handler runs for.
+/// The event that triggers a handler.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Input {
-    /// A start or a restart.
+    /// The node starts or restarts.
     Start,
-    /// The timer of this name.
+    /// The timer with the given name fires.
     Timer(String),
-    /// A node's message, or a client's request.
+    /// A message from a node, or a request from a client, arrives.
     Message {
-        /// The sender. Clients follow the nodes.
+        /// Index of the sender. Clients are numbered after the nodes.
         from: u16,
-        /// As it has arrived.
+        /// The message's bytes as received, possibly corrupted.
         message: Bytes,
     },
 }
 
-/// The face as which a traitor's handler runs.
+/// Settings for a handler call on a Byzantine node. Such a node runs two instances of the program, of which
+/// the second lies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Traitor {
-    /// Whether it is the face that lies.
+    /// Whether this is the second of a Byzantine node's two program instances, which lies.
     pub is_second: bool,
-    /// A bit for each node that it does not send to.
+    /// Bitmask of the nodes to which this program instance sends nothing.
     pub muted: u64,
-    /// How many inputs the node has had since it started. A replay matches calls and events by it.
+    /// Number of inputs that the node has received since it started. Used to match calls to events during
+    /// replay.
     pub inputs: u32,
 }
 
-/// What a check sees of a node.
+/// The information about one node that is passed to the `always` and `at_end` checks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NodeView {
-    /// Only its disk, if it is down.
+    /// The node's serialised state. If the node is down, this holds only its disk.
     pub state: Bytes,
-    /// That of its wall clock, in ms.
+    /// The skew of the node's wall clock, in milliseconds.
     pub skew: i64,
-    /// Whether it runs.
+    /// Whether the node is running.
     pub is_up: bool,
-    /// Whether it is no traitor.
+    /// Whether the node is honest rather than Byzantine.
     pub is_honest: bool,
 }
 
 impl Call {
-    /// `None` for a check.
+    /// Returns the handler's inputs, or `None` if this is a call to a check.
     pub fn handler(&self) -> Option<&HandlerCall> {
         if let Self::Handler(call) = self { Some(call) } else { None }
     }
 
-    /// The nodes that a check sees; none for a handler.
+    /// Returns the node states passed to a check, or an empty slice for a handler call.
     pub fn views(&self) -> &[NodeView] {
         match self {
             Self::Handler(_) => &[],
@@ -143,7 +148,8 @@ impl Call {
         }
     }
 
-    /// The same call with other states: one for a handler, and one a node for a check.
+    /// Replaces the node states in the call. A handler takes one state from `states`, and a check takes one
+    /// per node.
     #[must_use]
     pub fn with_states(mut self, mut states: impl Iterator<Item = Bytes>) -> Self {
         match &mut self {

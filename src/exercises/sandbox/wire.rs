@@ -1,4 +1,4 @@
-//! Requests and replies as bytes, for the way between two WebAssembly modules.
+//! Serialises requests and replies for transfer between two WebAssembly modules.
 
 use std::fmt;
 use std::ops::Deref;
@@ -9,15 +9,16 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::{Reply, Request};
 
-/// Room for a usual request or reply, so that its buffer need not grow.
+/// Initial buffer capacity, enough for a typical request or reply.
 const USUAL_BYTES: usize = 512;
 
-/// A state or a message in the interpreter's format. It is cheap to clone, and serialised in one piece.
+/// A node state or message in the interpreter's binary format. Cheap to clone, and serialised as a single
+/// byte string.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Bytes(Arc<[u8]>);
 
 impl Bytes {
-    /// Copies them.
+    /// Copies `bytes` into a new shared buffer.
     pub fn new(bytes: &[u8]) -> Self {
         Self(bytes.into())
     }
@@ -62,7 +63,8 @@ fn encode(value: &impl Serialize) -> Vec<u8> {
     postcard::serialize_with_flavor(value, Buffer(Vec::with_capacity(USUAL_BYTES))).unwrap_or_default()
 }
 
-/// Postcard's own vectors either start without room, or take a slice byte by byte.
+/// A preallocated output buffer for postcard, whose own buffers either start with no capacity or copy slices
+/// byte by byte.
 struct Buffer(Vec<u8>);
 
 impl postcard::ser_flavors::Flavor for Buffer {
@@ -84,24 +86,24 @@ impl postcard::ser_flavors::Flavor for Buffer {
 }
 
 impl Request {
-    /// Encodes it.
+    /// Serialises the request.
     pub fn to_bytes(&self) -> Vec<u8> {
         encode(self)
     }
 
-    /// `None` if the bytes are no request.
+    /// Deserialises a request, or returns `None` if the bytes are invalid.
     pub fn from_bytes(bytes: &[u8]) -> Option<Self> {
         postcard::from_bytes(bytes).ok()
     }
 }
 
 impl Reply {
-    /// Encodes it, in at least one byte.
+    /// Serialises the reply. The result is never empty.
     pub fn to_bytes(&self) -> Vec<u8> {
         encode(self)
     }
 
-    /// `None` if the bytes are no reply.
+    /// Deserialises a reply, or returns `None` if the bytes are invalid.
     pub fn from_bytes(bytes: &[u8]) -> Option<Self> {
         postcard::from_bytes(bytes).ok()
     }

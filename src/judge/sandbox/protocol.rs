@@ -1,4 +1,5 @@
-//! A learner's text, read together with `Net`, and checked for what the simulator calls.
+//! Compiles a learner's sandbox program together with `Net`, and validates the functions that the simulator
+//! calls.
 
 use std::cell::OnceCell;
 
@@ -14,19 +15,19 @@ use super::calls::Calls;
 use super::codec::{MAX_BYTES, encode};
 use super::review::{CallGraph, of_test};
 
-/// A function that the simulator calls.
+/// A handler or check in the learner's program that the simulator calls.
 #[derive(Clone, Copy)]
 pub(super) struct Function {
     pub(super) entry: Entry,
-    /// Its path: `Node::start`.
+    /// The function's path, such as `Node::start`.
     pub(super) path: &'static str,
-    /// Its first and last line.
+    /// The first and last source lines of the function.
     pub(super) lines: (u32, u32),
-    /// What a check takes after the nodes, in its order.
+    /// For a check, its optional parameters after `nodes`, in declaration order.
     facts: [Option<Fact>; FACTS],
 }
 
-/// Something that a check may ask about every node.
+/// An optional per-node parameter of a check: clock skews, which nodes are up, or which are honest.
 #[derive(Clone, Copy, PartialEq)]
 enum Fact {
     Skews,
@@ -34,11 +35,12 @@ enum Fact {
     Honest,
 }
 
-/// How many there are.
+/// Number of variants of `Fact`.
 const FACTS: usize = 3;
 
 impl Fact {
-    /// A `&[i64]` is the skews under any name. The others are known by their names.
+    /// Recognises an optional parameter of a check. Any `&[i64]` is the clock skews; `up` and `honest` are
+    /// recognised by name.
     fn of(name: &str, ty: &str) -> Option<Self> {
         match name.trim_start_matches('_') {
             _ if ty.contains("i64") => Some(Self::Skews),
@@ -58,7 +60,7 @@ impl Fact {
 }
 
 impl Function {
-    /// The arguments of a check after the nodes.
+    /// Builds the optional arguments that a check takes after `nodes`, each a list with one entry per node.
     pub(super) fn facts(self, views: &[NodeView]) -> impl Iterator<Item = Value> {
         let value = |fact, view: &NodeView| match fact {
             Fact::Skews => Value::Int(view.skew.into()),
@@ -72,28 +74,30 @@ impl Function {
     }
 }
 
-/// A text that can be run.
+/// A compiled and validated sandbox program, ready to run.
 pub(super) struct Protocol {
     pub(super) program: Program,
-    /// How many lines are the learner's.
+    /// Number of source lines written by the learner, excluding the appended `Net` code.
     pub(super) lines: u32,
     pub(super) node: Shape,
     pub(super) message: Shape,
-    /// The types of its workload, if it has one.
+    /// The request and response types of the program's client workload, if it has one.
     pub(super) calls: Option<Calls>,
-    /// `Node::default()`, computed once so that no run pays for it uncounted, and its size in bytes.
+    /// The value of `Node::default()` and its serialised size in bytes. Computed once, so that runs do no
+    /// work outside their step count.
     pub(super) fresh: (Value, usize),
     pub(super) functions: Vec<Function>,
-    /// Where `fn lie` begins, if there is one. A mistake in it counts only in a text with traitors.
+    /// The position of `fn lie`, if defined, or an error in its definition. The error is reported only if the
+    /// program has traitors.
     pub(super) lie: Result<Option<Spot>, Diagnostic>,
     pub(super) graph: CallGraph,
     pub(super) cache: Cache,
-    /// What [`Protocol::tests`] returns.
+    /// The cached result of [`Protocol::tests`].
     tests: OnceCell<Vec<(Diagnostic, bool)>>,
     recorder: OnceCell<Option<Recorder>>,
 }
 
-/// Each function with its path, whether it must be there, and its signature.
+/// The functions that the simulator calls, as (entry point, path, whether required, signature).
 const FUNCTIONS: [(Entry, &str, bool, &str); 5] = [
     (Entry::Start, "Node::start", true, "fn start(&mut self, net: &mut Net)"),
     (
@@ -107,7 +111,7 @@ const FUNCTIONS: [(Entry, &str, bool, &str); 5] = [
     (Entry::AtEnd, "at_end", false, "fn at_end(nodes: &[Node])"),
 ];
 
-/// The same for the handler that a text with a workload has besides.
+/// The additional handler that a program with a client workload must define, in the format of `FUNCTIONS`.
 const REQUEST: (Entry, &str, bool, &str) = (
     Entry::Request,
     "Node::request",
@@ -115,7 +119,7 @@ const REQUEST: (Entry, &str, bool, &str) = (
     "fn request(&mut self, call: Call, request: Request, net: &mut Net)",
 );
 
-/// Checks inside `impl Node` that are called in place of a missing free function.
+/// Alternative paths of the `always` and `at_end` checks, used if the program has no such free function.
 const ASSOCIATED: [&str; 2] = ["Node::always", "Node::at_end"];
 
 const TYPES: &str = "struct Node; struct Net; struct Message;";
@@ -201,19 +205,20 @@ impl Protocol {
         })
     }
 
-    /// A handler or check, if the text has it.
+    /// Returns the handler or check for `entry`, if the program defines it.
     pub(super) fn function(&self, entry: Entry) -> Option<Function> {
         self.functions.iter().copied().find(|function| function.entry == entry)
     }
 
-    /// The warnings about its code.
+    /// Returns warnings about the program, such as dead code and checks without assertions.
     pub(super) fn warnings(&self) -> Vec<Diagnostic> {
         let mut entries = paths(&self.functions);
         entries.extend(matches!(self.lie, Ok(Some(_))).then_some(LIE));
         self.graph.warnings(&entries)
     }
 
-    /// The tests of its text that did not pass, each with whether it failed. They run once.
+    /// Runs the program's tests once and caches those that did not pass. The flag is `true` if a test failed
+    /// and `false` if it could not run.
     pub(super) fn tests(&self, text: &str) -> &[(Diagnostic, bool)] {
         self.tests.get_or_init(|| {
             let text = own_part(text);
@@ -222,18 +227,19 @@ impl Protocol {
         })
     }
 
-    /// Its text with marks. It is read at first use, so that runs and searches do not pay for it.
+    /// Returns the program instrumented for coverage. It is compiled on first use, so that ordinary runs and
+    /// searches avoid the cost.
     pub(super) fn recorder(&self, text: &str) -> Option<&Recorder> {
         self.recorder.get_or_init(|| Recorder::read(&with_net(own_part(text))).ok()).as_ref()
     }
 
-    /// The fields of `Node`.
+    /// Returns the fields of the learner's `Node` struct.
     pub(super) fn fields(&self) -> &Fields {
         static NONE: Fields = Vec::new();
         if let Shape::Fields(fields) = &self.node { fields } else { &NONE }
     }
 
-    /// The place and the type of the field that outlives a crash.
+    /// Returns the index and type of the node's `disk` field, which survives a crash.
     pub(super) fn disk(&self) -> Option<(usize, &Shape)> {
         let place = self.fields().iter().position(|(name, _)| name == "disk")?;
         Some((place, &self.fields()[place].1))
@@ -244,7 +250,8 @@ fn paths(functions: &[Function]) -> Vec<&'static str> {
     functions.iter().map(|function| function.path).collect()
 }
 
-/// What the check of this path takes after the nodes, as far as its parameters are known and different.
+/// Identifies the parameters after `nodes` of the check at `path`. Unrecognised or duplicate parameters give
+/// `None`.
 fn facts_of(outline: &[Outlined], path: &str, text: &str) -> [Option<Fact>; FACTS] {
     let mut facts = [None; FACTS];
     let Some(check) = outline.iter().find(|it| it.path == path) else { return facts };
@@ -256,7 +263,8 @@ fn facts_of(outline: &[Outlined], path: &str, text: &str) -> [Option<Fact>; FACT
     facts
 }
 
-/// The word before each single colon after a function's name.
+/// Extracts a function's parameter names from the source, by taking the word before each single colon after
+/// its name.
 fn parameter_names(text: &str, function: &Outlined) -> Vec<String> {
     let lines = text.lines().skip((function.at.line as usize).saturating_sub(1));
     let mut code: String = lines.flat_map(|line| [line.split("//").next().unwrap_or(line), " "]).collect();
@@ -276,12 +284,12 @@ fn parameter_names(text: &str, function: &Outlined) -> Vec<String> {
 }
 
 fn with_net(text: &str) -> String {
-    // The interpreter's texts live for ever already.
+    // Strings in the interpreter are already `'static`, so they need not be leaked.
     let net = appended(text).replace(".to_owned().leak()", "").replace("&str", "&'static str");
     format!("{text}\n{net}")
 }
 
-/// The line in which the braces of a function close.
+/// Returns the line of the closing brace of the function that starts at line `first`.
 fn last_line(text: &str, first: u32) -> u32 {
     let mut depth = 0;
     for (number, line) in (1..).zip(text.lines()).skip((first as usize).saturating_sub(1)) {

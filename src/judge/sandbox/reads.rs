@@ -1,4 +1,4 @@
-//! Finds the rows of a card whose fields a check reads.
+//! Finds the rows of a node's state card whose fields an `always` or `at_end` check reads.
 
 use lightcone_exercises::sandbox::{Call, Entry};
 use lightcone_interpreter::Shape;
@@ -7,7 +7,8 @@ use super::protocol::Protocol;
 use super::show::are_named;
 
 impl Protocol {
-    /// The labels of the rows that a call of a check reads at any node, the latest read first.
+    /// Runs a check and returns the card row labels of the fields that it reads on any node, most recently
+    /// read first. Returns `None` for a handler call.
     pub(super) fn rows_read(&self, call: &Call) -> Option<Vec<String>> {
         let (check, views) = match call {
             Call::Always(views) => (self.function(Entry::Always)?, views),

@@ -1,23 +1,25 @@
-//! What a text leaves unchecked: functions that nothing calls, checks without an assertion, and failing tests.
+//! Lints a sandbox program for unused functions, checks without assertions, and failing tests.
 //!
-//! A check or handler that nothing calls is refused. Other dead code gets a warning, so that its program still runs.
+//! An unused function that looks like a check or a handler is an error. Other dead code is only a warning, so
+//! the program still runs.
 
 use lightcone_interpreter::{Diagnostic, Outcome, Outlined, Spot, Tested, When};
 use lightcone_words::say;
 
-/// The checks that the simulator calls.
+/// Names of the check functions that the simulator calls.
 pub(super) const CHECKS: [&str; 2] = ["always", "at_end"];
 
-/// Events that a handler may be named after.
+/// Event names that suggest that a function is meant to be a handler.
 const EVENTS: [&str; 8] = ["start", "message", "timer", "restart", "timeout", "tick", "crash", "recover"];
 
-/// How many of them make a handler's name without a prefix such as `on_`. The others are common names of helpers.
+/// Number of leading entries of `EVENTS` that suggest a handler even without a prefix such as `on_`. The rest
+/// are common names for helpers.
 const PLAIN_EVENTS: usize = 4;
 
-/// The functions of a text and of `Net`.
+/// The call graph of a learner's program, including the appended `Net` code.
 pub(super) struct CallGraph {
     functions: Vec<Outlined>,
-    /// How many lines are the learner's.
+    /// Number of source lines written by the learner, excluding the appended `Net` code.
     lines: u32,
 }
 
@@ -26,12 +28,12 @@ impl CallGraph {
         Self { functions, lines }
     }
 
-    /// Whether any function calls the one with this path.
+    /// Returns whether any function calls the function at `path`.
     pub(super) fn is_called(&self, path: &str) -> bool {
         self.functions.iter().flat_map(|it| &it.calls).any(|callee| self.functions[*callee].path == path)
     }
 
-    /// Whether a function of the learner's names one of these fields or functions.
+    /// Returns whether the learner's code uses any of the fields or functions in `paths`.
     pub(super) fn names(&self, paths: &[&str]) -> bool {
         self.functions.iter().filter(|it| it.at.line <= self.lines).any(|it| {
             let callees = it.calls.iter().map(|callee| &self.functions[*callee].path);
@@ -39,7 +41,7 @@ impl CallGraph {
         })
     }
 
-    /// The functions with these paths, and all that they call.
+    /// Returns the functions at `paths` and all functions that they call, transitively.
     fn reachable(&self, paths: &[&str]) -> Vec<&Outlined> {
         let is_root = |index: &usize| paths.contains(&self.functions[*index].path.as_str());
         let mut found: Vec<usize> = (0..self.functions.len()).filter(is_root).collect();
@@ -55,15 +57,17 @@ impl CallGraph {
         found.into_iter().map(|index| &self.functions[index]).collect()
     }
 
-    /// Whether a function can reach an assertion of the learner's.
+    /// Returns whether the function at `path`, or anything it calls, contains an assertion written by the
+    /// learner.
     pub(super) fn asserts(&self, path: &str) -> bool {
         self.reachable(&[path]).iter().any(|it| it.asserts && it.at.line <= self.lines)
     }
 
-    /// The learner's functions that the entry points cannot reach. Those that only another of them calls are left out.
+    /// Returns the learner's functions that are unreachable from `entries`, omitting those called by other
+    /// dead functions.
     fn dead(&self, entries: &[&str]) -> Vec<&Outlined> {
         let live = self.reachable(entries);
-        // The interpreter calls the methods of these traits by itself.
+        // The interpreter calls these trait methods implicitly.
         let is_of_trait = |it: &Outlined| matches!(&*it.name, "default" | "cmp" | "partial_cmp" | "fmt");
         let is_dead = |it: &&Outlined| {
             it.at.line <= self.lines && !is_of_trait(it) && live.iter().all(|live| live.path != it.path)
@@ -79,7 +83,7 @@ impl CallGraph {
         !entries.contains(&"Node::timer") && self.reachable(entries).iter().any(|it| it.path == "Net::timer")
     }
 
-    /// The first check or handler that nothing calls.
+    /// Returns an error for the first function that looks like a check or handler but is never called.
     pub(super) fn refusal(&self, entries: &[&str], text: &str) -> Option<Diagnostic> {
         let lacks_timer = self.lacks_timer_handler(entries);
         let is_meant_to_run =
@@ -102,7 +106,8 @@ impl CallGraph {
         })
     }
 
-    /// Dead code that would check or send something, checks without an assertion, and timers without a handler.
+    /// Returns warnings about dead code that would check or send something, checks without assertions, and
+    /// timers without a handler.
     pub(super) fn warnings(&self, entries: &[&str]) -> Vec<Diagnostic> {
         let mut all = Vec::new();
         for it in self.dead(entries) {
@@ -140,7 +145,8 @@ impl CallGraph {
     }
 }
 
-/// What is to be said of a test, and whether it failed; nothing if it passed.
+/// Returns `None` for a test that passed. Otherwise returns a diagnostic, with `true` if the test failed and
+/// `false` if it could not run.
 pub(super) fn of_test(Tested { name, outcome, .. }: Tested, text: &str) -> Option<(Diagnostic, bool)> {
     let (fault, has_failed) = match outcome {
         Outcome::Passed => return None,
@@ -151,7 +157,7 @@ pub(super) fn of_test(Tested { name, outcome, .. }: Tested, text: &str) -> Optio
         true => say!("sandbox.test.failed", name, why = fault.what),
         false => say!("sandbox.test.not-run", name, why = fault.what),
     };
-    // A panic inside `Net` has no line in the text.
+    // A panic inside `Net` has no line in the learner's source.
     let is_in_text = fault.at.line as usize <= text.lines().count();
     Some((at(if is_in_text { fault.at } else { Spot::default() }, what, ""), has_failed))
 }
@@ -160,7 +166,7 @@ fn at(at: Spot, what: String, help: &str) -> Diagnostic {
     Diagnostic { at, when: When::Reading, what, help: help.to_owned() }
 }
 
-/// A name in small letters and without underscores.
+/// Converts a name to lower case and removes its underscores.
 fn plain(name: &str) -> String {
     name.to_ascii_lowercase().replace('_', "")
 }
@@ -169,7 +175,8 @@ fn takes_net(function: &Outlined) -> bool {
     function.params.iter().any(|ty| ty.trim_start_matches("&mut").trim_start_matches('&').trim() == "Net")
 }
 
-/// Whether a function is named after an event, or could be the timer handler that the text lacks.
+/// Returns whether a function looks like a handler: it is named after an event, or could be the missing timer
+/// handler.
 fn is_handler(function: &Outlined, lacks_timer: bool) -> bool {
     let name = plain(&function.name);
     let event = ["on", "handle"].iter().find_map(|prefix| name.strip_prefix(prefix));
@@ -181,7 +188,8 @@ fn is_handler(function: &Outlined, lacks_timer: bool) -> bool {
         || (lacks_timer && name.ends_with("timer"))
 }
 
-/// Whether the text has a call that the call graph lacks: in a test, or commented out.
+/// Searches the source text for a call to `function`. This finds calls that the call graph lacks, such as
+/// those in tests or comments.
 fn is_called_in(text: &str, function: &Outlined) -> bool {
     let is_letter = |c: char| c.is_alphanumeric() || c == '_';
     text.match_indices(&function.name).any(|(at, name)| {

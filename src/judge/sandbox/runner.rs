@@ -11,32 +11,33 @@ use super::protocol::{Function, Protocol};
 use super::show::{self, harmless};
 use super::{DISK, MAX_SENTENCE, WHOLE, exceeded, failure};
 
-/// How many messages, timers and notes one call of a handler may give.
+/// Maximum number of messages, timers and notes that one handler call may produce.
 const MAX_COMMANDS: usize = 200;
 
-/// How many characters a timer's name may have.
+/// Maximum length of a timer's name, in characters.
 const MAX_NAME: usize = 40;
 
-/// The longest timer in ms, a day: far beyond the end of every run.
+/// Maximum timer duration in milliseconds: one day, far longer than any run.
 const MAX_TIMER: u64 = 86_400_000;
 
-/// Room for a usual message or state, so that its buffer need not grow.
+/// Initial buffer capacity, enough for a typical message or state.
 const USUAL_BYTES: usize = 512;
 
-/// The place of `NetCommand::Answer`, which only a text with a workload has.
+/// Variant index of `NetCommand::Answer`, which exists only in programs with a client workload.
 const ANSWER: u16 = 4;
 
-/// A call under way.
+/// Executes one call of a handler or check and accumulates its outcome.
 pub(super) struct Runner<'a> {
     pub(super) protocol: &'a Protocol,
-    /// That of the protocol, or of its recorder.
+    /// The program to execute: either the plain one or its copy instrumented for coverage.
     pub(super) program: &'a Program,
     pub(super) outcome: Outcome,
     pub(super) entered: Vec<Region>,
 }
 
 impl<'a> Runner<'a> {
-    /// Makes a call. With a recorder's program it also gives the regions that were entered.
+    /// Executes `call` and returns its outcome. If `program` is instrumented, also returns the coverage
+    /// regions entered.
     pub(super) fn run(protocol: &'a Protocol, program: &'a Program, call: &Call) -> (Outcome, Vec<Region>) {
         let mut runner = Self { protocol, program, outcome: Outcome::default(), entered: Vec::new() };
         let done = match call {
@@ -45,7 +46,7 @@ impl<'a> Runner<'a> {
             Call::AtEnd(views) => runner.check(Entry::AtEnd, views),
         };
         if let Err(fault) = done {
-            // No command of a failed call is carried out.
+            // A failed call has no effects other than its printed output.
             runner.outcome.effects.retain(|effect| matches!(effect.kind, EffectKind::Print(_)));
             runner.outcome.failure = Some(Box::new(failure(&fault)));
         }
@@ -58,7 +59,7 @@ impl<'a> Runner<'a> {
         let bytes = views.iter().map(|view| view.state.len().max(protocol.fresh.1)).sum();
         let mut args = protocol.observed(function, views);
         self.call(function, &mut args, bytes)?;
-        // A check only borrows the nodes.
+        // A check does not modify the nodes, so they can go back into the cache.
         if let Value::List(nodes) = std::mem::take(&mut args[0]) {
             views.iter().zip(nodes).for_each(|(view, node)| protocol.put_node(view.state.clone(), node));
         }
@@ -87,7 +88,7 @@ impl<'a> Runner<'a> {
         let done = self.call(function, &mut args, call.state.len() + input_bytes);
         let [node, .., net] = &args[..] else { return Ok(()) };
 
-        // A failure may have left a value half moved.
+        // A failure may have left the node partially moved.
         let is_valid = |state: &Bytes| done.is_ok() || decode(&state[1..], &protocol.node).is_some();
         self.outcome.state = protocol.state_of(node).filter(is_valid);
         let (sites, first) = (done?, Spot { line: function.lines.0, column: 1 });
@@ -127,7 +128,8 @@ impl<'a> Runner<'a> {
         self.outcome.effects.push(Effect { line, kind });
     }
 
-    /// Calls a function, and gives the places at which it gave commands. Decoding costs a step for each of `bytes`.
+    /// Calls `function` and returns the source position of each `Net` command that it issued. Adds one step
+    /// for each of the `bytes` decoded for its arguments.
     fn call(
         &mut self,
         function: Function,
@@ -152,7 +154,7 @@ impl<'a> Runner<'a> {
         Ok(calls.into_iter().filter(|(name, _)| *name != "random").map(|(_, at)| at).collect())
     }
 
-    /// Adds the effects of a `NetCommand`, whose variants are known by their places.
+    /// Records the effects of an interpreted `NetCommand`, whose variants are identified by index.
     fn command(&mut self, command: &Value, at: Spot) -> Result<(), Diagnostic> {
         let Value::Variant(tag, parts) = command else { return Ok(()) };
         match (tag, &parts[..]) {
@@ -171,7 +173,7 @@ impl<'a> Runner<'a> {
                 }
             }
             (1 | 2, [Value::Str(name), ms @ ..]) => {
-                // The name comes back to the handler, so it cannot be cut or cleaned.
+                // The name is passed back to the handler, so it cannot be truncated or sanitised.
                 if harmless(name, MAX_NAME) != **name {
                     return Err(exceeded(at, say!("sandbox.timer", most = MAX_NAME), ""));
                 }
@@ -188,7 +190,8 @@ impl<'a> Runner<'a> {
 }
 
 impl Protocol {
-    /// The handler for an input, and its arguments between `self` and `net`; `None` for bytes that are no message.
+    /// Returns the handler for the call's input, and its arguments other than `self` and `net`. Returns
+    /// `None` if a message cannot be decoded.
     fn arguments(&self, call: &HandlerCall) -> Option<(Entry, Vec<Value>)> {
         Some(match &call.input {
             Input::Start => (Entry::Start, Vec::new()),
@@ -200,14 +203,14 @@ impl Protocol {
         })
     }
 
-    /// The state that holds a whole node, unless that is too large.
+    /// Serialises a whole node, or returns `None` if it is too large.
     fn state_of(&self, node: &Value) -> Option<Bytes> {
         let mut state = Vec::with_capacity(USUAL_BYTES);
         state.push(WHOLE);
         encode(node, &self.node, &mut state).map(|()| Bytes::new(&state))
     }
 
-    /// The state that holds the field `disk` of a node alone.
+    /// Serialises only a node's `disk` field. Returns `None` if it has none or it is too large.
     fn disk_of(&self, node: &Value) -> Option<Vec<u8>> {
         let (place, shape) = self.disk()?;
         let mut state = Vec::with_capacity(USUAL_BYTES);

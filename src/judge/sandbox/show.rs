@@ -1,21 +1,22 @@
-//! A learner's values for people: the rows of a card, labels and chips, and JSON.
+//! Formats a learner's values for display: as rows of a node's card, as event and message labels, and as
+//! JSON.
 
 use lightcone_exercises::sandbox::{Label, Row, RowKind};
 use lightcone_interpreter::{Fields, Shape, Value, duration, letter};
 use lightcone_words::controls::printable;
 
-/// How many characters a label or a cell may have.
+/// Maximum length of a label or a card cell, in characters.
 const MAX_LABEL: usize = 80;
 
-/// Beyond so many characters a message's label covers its neighbours.
+/// Length in characters beyond which a message's label overlaps its neighbours.
 const LONG_CHIP: usize = 20;
 
-/// How many cells a row may have. A longer list shows its last ones.
+/// Maximum number of cells in a row of a node's card. A longer list shows only its last items.
 const MAX_CELLS: usize = 40;
 
-/// A text that is cut after so many characters, and holds none that controls a terminal or the direction of writing.
+/// Truncates `text` to `most` characters and sanitises terminal and bidirectional control characters.
 pub(super) fn harmless(text: &str, most: usize) -> String {
-    // Every label and timer of a run comes through here.
+    // Fast path, because every label and timer name of a run passes through here.
     if text.len() <= most && text.bytes().all(|byte| (b' '..=b'~').contains(&byte)) {
         return text.to_owned();
     }
@@ -23,7 +24,8 @@ pub(super) fn harmless(text: &str, most: usize) -> String {
     printable(&text.chars().take(most).chain(cut).collect::<String>()).into_owned()
 }
 
-/// A word with a number, as an event's label holds them: a number that does not fit there becomes part of the word.
+/// Builds an event label from a word and an optional number. A number outside the label's numeric range is
+/// appended to the word instead.
 pub(super) fn label(word: &str, number: Option<&Value>) -> Label {
     let word = harmless(word, MAX_LABEL);
     match number {
@@ -35,19 +37,19 @@ pub(super) fn label(word: &str, number: Option<&Value>) -> Label {
     }
 }
 
-/// The label of each variant of an enum.
+/// Returns the label of each variant of an enum type.
 pub(super) fn kinds(shape: &Shape) -> Vec<String> {
     let Shape::Enum(variants) = shape else { return Vec::new() };
     variants.iter().map(|(name, _)| label(name, None).word).collect()
 }
 
-/// The label of a message: its variant, with the first field if that is a whole number.
+/// Returns a message's event label: its variant name, plus its first field if that is an integer.
 pub(super) fn message_label(message: &Value, shape: &Shape) -> Label {
     let Some((name, fields)) = variant(message, shape) else { return label("", None) };
     label(name, message.parts().first().filter(|_| matches!(fields[0].1, Shape::Int(..))))
 }
 
-/// The name and the fields of an enum's value.
+/// Returns the variant name and field types of an enum value, or `None` for other values.
 pub(super) fn variant<'s>(value: &Value, shape: &'s Shape) -> Option<&'s (String, Fields)> {
     match (value, shape) {
         (Value::Variant(tag, _), Shape::Enum(variants)) => variants.get(usize::from(*tag)),
@@ -55,7 +57,8 @@ pub(super) fn variant<'s>(value: &Value, shape: &'s Shape) -> Option<&'s (String
     }
 }
 
-/// A message on its arrow: `Promise 11 (1, 2)`. Empty collections at its end are left out, and so are those that make it long.
+/// Formats the short label on a message's arrow, such as `Promise 11 (1, 2)`. Omits trailing collections that
+/// are empty or make the label too long.
 pub(super) fn chip(message: &Value, shape: &Shape) -> String {
     let Some((name, fields)) = variant(message, shape) else { return String::new() };
     let parts = message.parts().iter().zip(fields).map(|(part, (_, shape))| brief(part, shape));
@@ -69,7 +72,8 @@ pub(super) fn chip(message: &Value, shape: &Shape) -> String {
     harmless(&joined(words.into_iter(), " "), MAX_LABEL)
 }
 
-/// A row for each field of a node; those of a struct `disk` get rows of their own.
+/// Returns one display row for each field of a node. If `disk` is a struct, each of its fields gets a
+/// separate row.
 pub(super) fn rows(node: &Value, fields: &Fields) -> Vec<Row> {
     let mut all = Vec::new();
     for (value, (name, shape)) in node.parts().iter().zip(fields) {
@@ -94,7 +98,7 @@ pub(super) fn rows(node: &Value, fields: &Fields) -> Vec<Row> {
     all
 }
 
-/// A value in few characters: without the names of fields, and without `Some`.
+/// Formats a value compactly, without field names or `Some`.
 pub(super) fn brief(value: &Value, shape: &Shape) -> String {
     let parts = value.parts();
     let tuple =
@@ -122,7 +126,7 @@ pub(super) fn brief(value: &Value, shape: &Shape) -> String {
     }
 }
 
-/// A float with three decimals at most, or with an exponent if it is very small or very large.
+/// Formats a float with at most three decimals, or in scientific notation if it is very small or very large.
 fn rounded(number: f64) -> String {
     if number != 0.0 && !(0.01..1e9).contains(&number.abs()) {
         return format!("{number:.2e}");
@@ -134,7 +138,7 @@ fn entry(pair: &Value, of: &[Shape; 2]) -> String {
     joined(pair.parts().iter().zip(of).map(|(part, shape)| brief(part, shape)), ": ")
 }
 
-/// A value as JSON, as serde writes it; a map's keys are texts.
+/// Formats a value as JSON, following serde's conventions. Map keys become strings.
 pub(super) fn json(value: &Value, shape: &Shape) -> String {
     let parts = value.parts();
     match shape {

@@ -1,4 +1,7 @@
-//! What a traitor's face sends: only to the nodes that it talks with, and for the second face as `fn lie` rewrites it.
+//! Filters and rewrites the messages of a traitor (a Byzantine node).
+//!
+//! A traitor runs two instances of the program, called faces. Each sends only to its own set of nodes, and
+//! the second instance's messages are rewritten by `fn lie`.
 
 use lightcone_exercises::sandbox::{LIE, Traitor};
 use lightcone_interpreter::{Diagnostic, Program, Shape, Spot, Traced, Value, When};
@@ -10,10 +13,11 @@ use super::runner::Runner;
 
 const SIGNATURE: &str = "fn lie(message: Message) -> Message";
 
-/// The place of `Send` among the variants of `NetCommand`.
+/// Variant index of `NetCommand::Send`.
 const SEND: u16 = 0;
 
-/// Where the text's `fn lie` begins, if it has one.
+/// Returns the position of the program's `fn lie`, if it has one. Fails if the function is misplaced or has
+/// the wrong signature.
 pub(super) fn find_lie(program: &Program, graph: &CallGraph) -> Result<Option<Spot>, Diagnostic> {
     let Some((at, _)) = program.function(LIE) else {
         let misplaced = program.function("Node::lie").filter(|_| !graph.is_called("Node::lie"));
@@ -26,7 +30,8 @@ pub(super) fn find_lie(program: &Program, graph: &CallGraph) -> Result<Option<Sp
         .map_err(|fault| Diagnostic { help: say!("sandbox.signature.help", signature = SIGNATURE), ..fault })
 }
 
-/// The variants of the first enum without data that a message begins with. They are what a traitor lies about.
+/// Returns the values that a traitor can lie about: the variant names of the first fieldless enum that is the
+/// first field of a message.
 pub(super) fn values(message: &Shape) -> Vec<String> {
     let Shape::Enum(kinds) = message else { return Vec::new() };
     let values = kinds.iter().find_map(|(_, fields)| match fields.first() {
@@ -37,7 +42,8 @@ pub(super) fn values(message: &Shape) -> Vec<String> {
 }
 
 impl Runner<'_> {
-    /// A `NetCommand` as a face gives it; `None` if it is no send, or the node is honest.
+    /// Rewrites a traitor's send command: removes muted receivers and, for its lying instance, applies
+    /// `fn lie`. Returns `None` for other commands and for honest nodes.
     pub(super) fn as_sent_by_face(
         &mut self,
         command: &Value,
@@ -66,7 +72,7 @@ impl Runner<'_> {
 }
 
 impl Protocol {
-    /// The warning about a `fn lie` in a text without traitors.
+    /// Returns a warning if the program defines an uncalled `fn lie` but has no traitors.
     pub(super) fn unused_lie(&self, has_traitors: bool) -> Option<Diagnostic> {
         let at = self.lie.as_ref().ok()?.filter(|_| !has_traitors && !self.graph.is_called(LIE))?;
         Some(finding(at, say!("sandbox.lie.unused"), say!("sandbox.lie.unused.help").to_owned()))

@@ -1,5 +1,5 @@
-//! Every text of every exercise, compiled by `rustc` and interpreted, gives the same for the same calls, panics and their
-//! words included.
+//! Tests that every sample solution behaves the same when interpreted as when compiled by `rustc`, including
+//! panics and their messages.
 
 use std::fmt::Write as _;
 use std::process::Command;
@@ -10,14 +10,15 @@ use super::written;
 use crate::ALL;
 use crate::chance::Chance;
 
-/// How many calls each text gets, and how many times it begins anew.
+/// Number of calls per round. Each solution runs `ROUNDS` rounds, each from a fresh state.
 const CALLS: usize = 40;
 const ROUNDS: usize = 25;
 
-/// One call: which function, and what it gets.
+/// A test call: a number that selects the function, and the arguments.
 type Call = (usize, [u64; 4]);
 
-/// How a program is driven: the same in Rust, below the text, and here.
+/// The test harness of one exercise in two equivalent forms: Rust source to append to the solution, and a
+/// function that drives the interpreter.
 struct Driver {
     exercise: &'static str,
     rust: &'static str,
@@ -167,7 +168,7 @@ fn number(value: u64) -> Value {
     Value::Int(value.into())
 }
 
-/// Calls up to the first panic.
+/// Performs `calls` up to the first panic and returns a transcript of the results.
 fn each(calls: &[Call], mut call: impl FnMut(usize, &[u64; 4]) -> Result<String, Diagnostic>) -> String {
     let mut told = String::new();
     for (which, x) in calls {
@@ -179,7 +180,7 @@ fn each(calls: &[Call], mut call: impl FnMut(usize, &[u64; 4]) -> Result<String,
     told
 }
 
-/// The same in the compiled program.
+/// Source of the helper functions for the compiled program, including its equivalent of `each`.
 const SHARED: &str = "
     fn list(list: &[u64]) -> String {
         format!(\"[{}]\", list.iter().map(u64::to_string).collect::<Vec<_>>().join(\" \"))
@@ -201,7 +202,7 @@ const SHARED: &str = "
     }
 ";
 
-/// Calls of one round: small numbers, and now and then one near the end.
+/// Generates the random calls of one round. Arguments are mostly small, and occasionally near `u64::MAX`.
 fn calls(seed: u64) -> Vec<Call> {
     let mut chance = Chance::new(seed);
     let largest = if seed.is_multiple_of(5) { 1_000 } else { 6 };
@@ -231,7 +232,7 @@ fn rustc_says_the_same_of_every_text() {
             let program = Program::read(&text)
                 .unwrap_or_else(|fault| panic!("{}, {title}: {}", exercise.id, fault.show(&text)));
             let told: Vec<String> = rounds.iter().map(|calls| (driver.run)(&program, calls)).collect();
-            // What never ends would never end when compiled either.
+            // Skip infinite loops, which would hang the compiled program.
             if told.iter().any(|line| line.contains("!still running")) {
                 continue;
             }

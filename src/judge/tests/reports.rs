@@ -1,9 +1,10 @@
-//! What a report holds beside the verdict: the example run, printed lines, tests, and the line of a panic.
+//! Tests the parts of a report other than the verdict: the example run, printed output, test results and
+//! panic locations.
 
 use super::GAP;
 use crate::{ALL, Exercise, Report, Run, Verdict};
 
-/// The report on an exercise's solution, after one replacement.
+/// Judges the model solution of exercise `id` after replacing the first occurrence of `from` with `to`.
 fn report(id: &str, from: &str, to: &str) -> Report {
     let exercise = Exercise::find(id).expect("it is there");
     assert!(exercise.solution.contains(from), "{id} has no {from}");
@@ -18,7 +19,7 @@ fn stamps(run: &Run) -> String {
     run.steps.iter().map(|step| step.stamp.as_str()).collect::<Vec<_>>().join(", ")
 }
 
-/// The expected stamps are worked out by hand from the scripts.
+/// The expected timestamps are derived from the example scripts, independently of the judge.
 #[test]
 fn the_example_has_the_stamps_and_decisions_of_the_solution() {
     assert_eq!(stamps(&example("lamport")), "1, 2, 1, 3, 2, 4, 3, 5, 4, 6, 5");
@@ -58,7 +59,7 @@ fn the_satellites_are_partitioned_and_nothing_crosses_until_it_heals() {
     }
 }
 
-/// For each exercise the first line of a function, and something that it can print.
+/// For each exercise, the end of a function's signature and the name of a parameter that a test can print.
 const FUNCTIONS: [(&str, &str); 5] = [
     ("merge(&mut self, seen: u64) -> u64 {", "seen"),
     ("merge(&mut self, seen: &[u64]) -> Vec<u64> {", "seen"),
