@@ -39,7 +39,7 @@ fn written(exercise: &Exercise, file: &str) -> Vec<Written> {
 }
 
 #[test]
-fn titles_are_those_of_the_exercises() {
+fn title_list_matches_the_exercises() {
     assert_eq!(ALL.map(|exercise| (exercise.id, exercise.title)), crate::TITLES);
 }
 
@@ -49,7 +49,7 @@ fn run_in_lines(run: &crate::Run) -> String {
 
 /// Compares the model solution's decisions on fencing tokens with explicit expected values.
 #[test]
-fn the_storage_takes_writes_by_their_tokens() {
+fn model_storage_rejects_only_stale_tokens() {
     let program = Program::read(crate::lease::LEASE.solution).expect("the solution can be read");
     let cases: [(&[u64], &[bool]); 6] = [
         (&[33, 34], &[true, true]),
@@ -74,7 +74,7 @@ fn the_storage_takes_writes_by_their_tokens() {
 /// step count and the limit.
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
-fn long_loops_are_judged_or_refused_by_name() {
+fn slow_solutions_pass_or_report_the_step_budget() {
     let long = "{ let mut sum = 0_u64; for i in 0..9_000 { sum += i; }";
     for (id, name) in [
         ("lamport", "tick(&mut self) -> u64"),
@@ -101,7 +101,7 @@ fn long_loops_are_judged_or_refused_by_name() {
 
 /// Covers two common learner mistakes: giving `Message` named fields, and numbering nodes from 1.
 #[test]
-fn what_was_given_is_told_in_full() {
+fn errors_explain_the_expected_message_type_and_node_numbering() {
     let elector = Exercise::find("elector").expect("it is there");
     let named = elector.solution.replace("Ask(u64)", "Ask { term: u64 }");
     let named =
@@ -115,7 +115,7 @@ fn what_was_given_is_told_in_full() {
 
 /// An interpreted `usize` has 64 bits even on a 32-bit host.
 #[test]
-fn a_node_that_is_not_there_is_named_by_its_full_number() {
+fn invalid_node_index_is_reported_without_truncation() {
     let elector = Exercise::find("elector").expect("it is there");
     let text = elector.given.replacen(GAP, "net.send(1 << 40, Message::Ask(1));", 1);
     let Verdict::Broken(broken) = elector.judge(&text, SEEDS) else { panic!("it passes") };
@@ -124,7 +124,7 @@ fn a_node_that_is_not_there_is_named_by_its_full_number() {
 
 /// A loop that is infinite only for larger inputs must count as a failure, not as a slow solution.
 #[test]
-fn a_loop_without_end_is_found_where_numbers_are_larger() {
+fn infinite_loop_on_large_timestamps_is_detected() {
     let lamport = Exercise::find("lamport").expect("it is there");
     let merge = "fn merge(&mut self, seen: u64) -> u64 {";
     let text = lamport.solution.replace(merge, &format!("{merge} while seen > 20 {{}}"));
@@ -135,7 +135,7 @@ fn a_loop_without_end_is_found_where_numbers_are_larger() {
 
 /// The judge injects large counters directly instead of calling the solution 65,536 times.
 #[test]
-fn counts_of_two_bytes_are_caught_in_few_steps() {
+fn sixteen_bit_overflow_is_detected_in_few_steps() {
     for (id, title) in [
         ("causal", "compares counts of two bytes"),
         ("elector", "terms of two bytes"),
@@ -151,7 +151,7 @@ fn counts_of_two_bytes_are_caught_in_few_steps() {
 
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
-fn right_solutions_pass() {
+fn correct_solutions_pass() {
     let mut failed = Vec::new();
     for exercise in ALL {
         let reference = Written { title: "solution".to_owned(), text: exercise.solution.to_owned() };
@@ -168,7 +168,7 @@ fn right_solutions_pass() {
 }
 
 #[test]
-fn mistakes_are_answered_by_the_smallest_run() {
+fn wrong_solutions_get_minimal_counterexamples() {
     let mut failed = Vec::new();
     for exercise in ALL {
         let all = written(exercise, "wrong");

@@ -215,7 +215,7 @@ fn calls(seed: u64) -> Vec<Call> {
 
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
-fn rustc_says_the_same_of_every_text() {
+fn interpreter_agrees_with_rustc_on_all_sample_solutions() {
     let rounds: Vec<Vec<Call>> = (0..ROUNDS as u64).map(calls).collect();
     let mut source = format!(
         "#![allow(warnings)]\n{SHARED}\nfn main() {{ std::panic::set_hook(Box::new(|_| {{}})); let rounds = {rounds:?};\n"

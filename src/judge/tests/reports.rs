@@ -21,7 +21,7 @@ fn stamps(run: &Run) -> String {
 
 /// The expected timestamps are derived from the example scripts, independently of the judge.
 #[test]
-fn the_example_has_the_stamps_and_decisions_of_the_solution() {
+fn example_run_shows_the_solutions_timestamps_and_decisions() {
     assert_eq!(stamps(&example("lamport")), "1, 2, 1, 3, 2, 4, 3, 5, 4, 6, 5");
     let vector = "[0 1 0 0], [0 1 1 0], [1 0 0 0], [0 1 2 0], [1 2 0 0], [0 1 2 1], [1 3 0 0], [0 1 2 2], \
         [1 4 0 0], [2 1 2 2], [1 4 3 0]";
@@ -36,13 +36,13 @@ fn the_example_has_the_stamps_and_decisions_of_the_solution() {
 }
 
 #[test]
-fn another_right_clock_gives_other_stamps() {
+fn example_run_uses_the_learners_own_clock() {
     let run = report("lamport", "+= 1", "+= 10").example.expect("it is right");
     assert_eq!(stamps(&run), "10, 11, 10, 21, 11, 22, 21, 32, 31, 33, 32");
 }
 
 #[test]
-fn the_satellites_are_partitioned_and_nothing_crosses_until_it_heals() {
+fn no_message_crosses_the_example_partition_until_it_heals() {
     for id in ["lamport", "vector", "causal"] {
         let run = example(id);
         assert_eq!(run.nodes, ["Vega", "Lyra", "Orion", "Draco"]);
@@ -69,7 +69,7 @@ const FUNCTIONS: [(&str, &str); 5] = [
 ];
 
 #[test]
-fn output_stands_at_its_event_whatever_the_verdict() {
+fn printed_output_is_attached_to_its_event_for_any_verdict() {
     let first = ["1", "[0, 1, 0, 0]", "[1, 0, 0, 0]", "2", "0"];
     for ((exercise, (head, name)), first) in ALL.into_iter().zip(FUNCTIONS).zip(first) {
         let (id, printing) = (exercise.id, format!("{head} println!(\"{{{name}:?}}\");"));
@@ -86,7 +86,7 @@ fn output_stands_at_its_event_whatever_the_verdict() {
 }
 
 #[test]
-fn a_panic_has_its_line_and_what_was_printed_before_it() {
+fn panic_reports_its_line_and_earlier_output() {
     for (exercise, (head, _)) in ALL.into_iter().zip(FUNCTIONS) {
         let id = exercise.id;
         let line = exercise.solution.lines().position(|line| line.contains(head)).expect("it is there") + 2;
@@ -98,14 +98,14 @@ fn a_panic_has_its_line_and_what_was_printed_before_it() {
 }
 
 #[test]
-fn output_of_a_constructor_stands_before_the_run() {
+fn constructor_output_appears_before_the_first_event() {
     let head = "nodes: usize) -> Self {";
     let run = report("vector", head, &format!("{head} println!(\"{{me}}\");")).example.expect("it is right");
     assert_eq!(run.printed, ["0", "1", "2", "3"]);
 }
 
 #[test]
-fn a_failing_test_is_reported_and_leaves_the_verdict_alone() {
+fn failing_test_is_reported_without_changing_the_verdict() {
     let test = "#[test] fn first() { assert_eq!(Lamport::default().tick(), 0); }";
     let report = report("lamport", "// exercise: lamport", test);
     assert!(matches!(report.verdict, Verdict::Kept { .. }));
@@ -114,7 +114,7 @@ fn a_failing_test_is_reported_and_leaves_the_verdict_alone() {
 }
 
 #[test]
-fn the_verdict_names_the_largest_run() {
+fn verdict_reports_the_largest_cluster_tested() {
     for (id, most) in [("vector", 5), ("causal", 5), ("elector", 7)] {
         let head = "nodes: usize) -> Self {";
         let up_to = |nodes: usize| report(id, head, &format!("{head} assert!(nodes <= {nodes});")).verdict;
