@@ -1,4 +1,5 @@
-//! The course around the lessons: the syllabus, the front page, lecture mode, and steps that run another scene.
+//! Tests course-level features: the syllabus, the front page, lecture mode, and lesson steps that run another
+//! scene.
 
 use lightcone::app::recap::{self, Section};
 use lightcone::app::screen::{self, Next};
@@ -9,7 +10,7 @@ use lightcone::scenes::{self, Scene};
 
 pub use crate::players::learner::{lesson, lesson_path, opening, place};
 
-/// A lesson of `thruster` whose second and third steps show `crossed-letters`.
+/// A lesson for the `thruster` scene whose second and third steps use the `crossed-letters` scene.
 const TWO_SCENES: &str = include_str!("course/two-scenes.md");
 
 fn path(file: &str) -> String {
@@ -28,7 +29,7 @@ fn guide(model: &mut Model, msg: LessonMsg) {
     model.update(Msg::Guide(msg));
 }
 
-/// A learner who wants no motion, at a step of a lesson with this text.
+/// Parses `text` as a lesson for the scene `id`, and returns a model at `step` with reduced motion enabled.
 fn begun(id: &str, text: &str, is_guided: bool, step: Option<usize>) -> Model {
     let mut model = Model::new(scene(id));
     guide(&mut model, LessonMsg::Show(is_guided));
@@ -37,7 +38,7 @@ fn begun(id: &str, text: &str, is_guided: bool, step: Option<usize>) -> Model {
     model
 }
 
-/// What a lesson sets in italics, outside its listings of code.
+/// Returns the distinct italicised terms in a lesson's Markdown, ignoring code listings.
 pub fn italics(text: &str) -> Vec<String> {
     let is_prose = |(nth, part): &(usize, &str)| {
         nth % 2 == 0 || ["run", "summary", "beats"].iter().any(|name| part.starts_with(name))
@@ -54,7 +55,7 @@ pub fn italics(text: &str) -> Vec<String> {
     terms
 }
 
-/// `UPDATE_EXPECT=1` writes the file anew.
+/// `UPDATE_EXPECT=1` regenerates the syllabus file `contents.txt`.
 #[test]
 fn the_syllabus_has_the_steps_and_terms_of_every_lesson() {
     let mut ids: Vec<&str> = syllabus::topics().map(|topic| topic.id).collect();
@@ -202,7 +203,7 @@ fn the_lab_keeps_the_lesson_and_the_run_of_another_scene_over_a_reload() {
     again.update(Msg::Scene("thruster".to_owned()));
     again.begin_lesson(lesson.clone(), Some(1));
     assert_eq!((ids(&again), again.position().turn), (("thruster", "crossed-letters", 1), 3));
-    // Chosen from the menu of scenes, the lesson's own scene stays, with a step about it.
+    // Choosing the lesson's main scene from the menu selects a step that uses that scene.
     model.update(Msg::Guide(LessonMsg::Step(1)));
     model.update(Msg::Scene("thruster".to_owned()));
     model.begin_lesson(lesson, None);

@@ -1,4 +1,5 @@
-//! The Lab's first scene, played as the page plays it: rescues and their ticks, steps, the partition, the clocks.
+//! Tests the Lab's first scene, `debris`, through the UI model: rescues and their check marks, stepping, the
+//! partition and the clocks.
 
 mod flaws;
 mod truth;
@@ -15,7 +16,7 @@ use lightcone::scenes::debris::harness::{Clock, Harness, LAWS};
 use lightcone::scenes::debris::plan::{Added, Partition, Plan, tenths};
 use lightcone::scenes::debris::run::{Run, fallacies};
 
-/// The picture in a window of 390 × 664.
+/// The picture size in a 390 × 664 window.
 const PHONE: (f64, f64) = (374.0, 282.0);
 
 fn flip(model: &mut Model, fault: &str, is_held: bool) {
@@ -45,7 +46,7 @@ fn layout(model: &Model) -> Layout {
     debris::picture(model).expect("the scene's own picture").lay_out(PHONE)
 }
 
-/// Presses at the first point, moves through the others, and lets go.
+/// Simulates a pointer drag: presses at the first point, moves through the rest, and releases.
 fn stroke(model: &mut Model, points: &[Point]) {
     for (nth, point) in points.iter().enumerate() {
         let spot = layout(model).spot(*point);

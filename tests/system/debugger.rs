@@ -1,4 +1,5 @@
-//! The debugger in the page's model: what opens it, where its steps lead, and what it shows and marks.
+//! Tests the sandbox debugger through the UI model: opening it, stepping, and the state and source lines that
+//! it shows.
 
 use lightcone::app::debugger::{self, DebuggerView, Invitation, Step};
 use lightcone::app::{
@@ -13,7 +14,8 @@ use crate::judged;
 
 const LESSON: &str = include_str!("../../examples/counter.md");
 
-/// Bo gets 1, 2 and 3, and adds up the odd ones.
+/// A test program in which node Bo receives 1, 2 and 3 but sums only the odd numbers, so its final check
+/// fails.
 const PROGRAM: &str = r#"// nodes: Ada, Bo
 #[derive(Clone)]
 enum Message { Add { amount: u64 } }
@@ -71,7 +73,8 @@ fn input(model: &Model) -> String {
     format!("{} {}", input.label, input.value).trim().to_owned()
 }
 
-/// The inputs from the present turn on, as far as the step leads.
+/// Repeats the debugger command `step` for as long as it is available. Returns the input of each turn
+/// visited, starting with the current one.
 fn walk(model: &mut Model, step: Step) -> Vec<String> {
     let mut inputs = vec![input(model)];
     while view(model).steps.contains(&step) {
@@ -179,7 +182,7 @@ fn it_follows_playback() {
     }
     inputs.dedup();
     let tick = "A timer fires at Ada: tick";
-    // The last arrival and the check share a frame.
+    // The last arrival and the final check fall in the same animation frame.
     assert_eq!(inputs, [&gets(1), tick, &gets(2), tick, "The check “at_end” fails:"]);
 }
 
@@ -193,7 +196,7 @@ fn a_wrong_answer_has_the_verdict_and_an_arrow_of_the_history_leads_to_its_handl
     let failure = view(&model).failure;
     assert!(!failure.is_empty() && verdict.contains(&failure), "{verdict}; {failure}");
     let targets = shown(&model, (810.0, 450.0)).targets;
-    // The earliest comes first, so each further one lies ahead of the run.
+    // Targets are in time order, so each one after the first is ahead of the run's current position.
     let mut inputs = Vec::new();
     for target in &targets {
         let Action::Debug(event) = target.action else { panic!("{target:?}") };

@@ -1,4 +1,4 @@
-//! The manual, checked against the program and the tree: its commands, their output, its links and the paths that it names.
+//! Checks the manual's commands, sample output, links and file paths against the binary and the repository.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -12,10 +12,10 @@ use crate::source::{File, files};
 
 const ROOT: &str = env!("CARGO_MANIFEST_DIR");
 
-/// The ways in which the manual starts the program.
+/// The command prefixes that invoke the binary in the manual.
 const PROGRAM: [&str; 2] = ["lightcone ", "cargo run -- "];
 
-/// Stands for any number of lines of output.
+/// A wildcard line that matches any number of lines of command output.
 const OMITTED: &str = "…";
 
 fn pages() -> Vec<&'static File> {
@@ -119,7 +119,7 @@ fn relative_links_lead_somewhere() {
             let target = if file.is_empty() { own.clone() } else { own.with_file_name(file) };
             let bytes = fs::read(target).unwrap_or_else(|why| panic!("{}: {link}: {why}", page.path));
             let text = String::from_utf8_lossy(&bytes);
-            // GitHub leaves a heading's apostrophes out of its anchor.
+            // GitHub omits apostrophes from heading anchors.
             let slug = |line: &str| {
                 line.trim_start_matches(['#', ' ']).to_lowercase().replace(' ', "-").replace('\'', "")
             };
@@ -142,7 +142,7 @@ fn named_paths_exist() {
             if !path.split_once('/').is_some_and(|(top, _)| FOLDERS.contains(&top)) {
                 continue;
             }
-            // Of a path with a placeholder such as NAME, the folders before it.
+            // If a path contains a placeholder such as NAME, check only the folders before it.
             let fixed =
                 path.split('/').take_while(|part| !part.contains(|c: char| c.is_uppercase() || c == '*'));
             let fixed: PathBuf = fixed.collect();
@@ -168,7 +168,7 @@ fn the_lesson_page_has_every_key() {
     assert_eq!(keys, known);
 }
 
-/// A `$` line of a `console` block, and the output shown below it.
+/// A command from a `console` block in the manual, with its expected output.
 struct Example<'t> {
     line: &'t str,
     shown: Vec<&'t str>,
@@ -197,7 +197,7 @@ impl Example<'_> {
         let (command, status) = self.line.split_once("# status ").unwrap_or((self.line, "0"));
         let (command, file) = command.split_once(" > ").unwrap_or((command, ""));
         let arguments = PROGRAM.iter().find_map(|program| command.strip_prefix(program));
-        // Of a shell's syntax only single quotes are known.
+        // Single quotes are the only shell quoting supported.
         let pieces = arguments.ok_or("it does not start the program")?.split('\'').enumerate();
         let arguments =
             pieces.flat_map(
@@ -227,7 +227,7 @@ fn fits(shown: &[&str], printed: &[&str]) -> bool {
     }
 }
 
-/// The fenced blocks of a page: the language and the lines of each.
+/// Returns the language and lines of each fenced code block in a Markdown page.
 fn blocks(text: &str) -> Vec<(&str, Vec<&str>)> {
     let (mut all, mut lines) = (Vec::new(), text.lines());
     while let Some(opening) = lines.find(|line| line.starts_with("```")) {
@@ -238,7 +238,7 @@ fn blocks(text: &str) -> Vec<(&str, Vec<&str>)> {
     all
 }
 
-/// A page without its code, where `](` is no link.
+/// Strips code spans and blocks from Markdown, so that their contents are not mistaken for links.
 fn prose(text: &str) -> String {
     text.replace("````", "`").replace("```", "`").split('`').step_by(2).collect()
 }
@@ -248,7 +248,8 @@ fn samples() -> Vec<String> {
     entries.map(|entry| entry.expect("a sample").file_name().to_string_lossy().into_owned()).collect()
 }
 
-/// A temporary folder with a copy of the files in `examples/`. No command reads its folders.
+/// Creates a temporary folder with a copy of the files in `examples/`. Subfolders are skipped, because no
+/// command reads them.
 fn folder_with_examples(name: &str) -> PathBuf {
     let folder = std::env::temp_dir().join(format!("lightcone-docs-{}-{name}", std::process::id()));
     fs::create_dir_all(folder.join("examples")).expect("a temporary folder");

@@ -1,4 +1,5 @@
-//! The three rounds of a puzzle, and the referee of own cures. `tests/cures` has honest and dishonest ones.
+//! Tests the three rounds of a puzzle, and the verification of user-written fixes. `tests/cures` contains
+//! both genuine fixes and cheats.
 
 use std::sync::Arc;
 
@@ -24,7 +25,7 @@ fn example() -> Arc<PuzzleSpec> {
     Group::of(&lesson_file::read(EXAMPLE, &text_of(EXAMPLE)).expect("a lesson")).puzzles.remove(0).spec
 }
 
-/// Presses the primary button, and waits for what it starts.
+/// Presses the game's primary button, and waits for the resulting work to finish.
 fn press(game: &mut Game) {
     game.update(game.next().and_then(Next::msg).expect("a button that changes the game"));
     settle(game);
@@ -113,7 +114,7 @@ fn the_primary_button_leads_through_every_duel_and_each_choice_gets_its_verdict(
         duels += 1;
     }
     assert!(found.is_empty() && duels == 9 && patches >= 5, "{duels} duels, {patches} patches: {found:#?}");
-    // In the cache only the last move of round 1 is taken back.
+    // In the `cache` puzzle, only the last move of round 1 is undone.
     assert_eq!(forks, ["twice 0", "deposit 4", "cache 7", "commit 4", "orders 2"]);
     survey.finish();
 }
@@ -217,7 +218,7 @@ fn an_address_brings_back_each_round_and_earns_no_mark() {
 #[test]
 fn a_dead_end_is_announced_two_moves_later_and_only_a_hint_tells_the_way_back() {
     let mut game = puzzle("handshake");
-    // The fourth move delivers *Pay* before it is copied.
+    // The fourth move delivers *Pay* before it has been duplicated.
     let moves = Move::read("c0.1.0-d0.1.0-d1.0.0-d0.1.1-d1.0.1-d0.1.2").expect("moves");
     for made in moves {
         assert_eq!(game.next(), None);
@@ -236,7 +237,7 @@ fn a_dead_end_is_announced_two_moves_later_and_only_a_hint_tells_the_way_back() 
 fn the_linter_checks_patch_slots_and_guards() {
     let text = text_of(EXAMPLE);
     assert_eq!(lesson_file::lint("p.md", &text).problems, []);
-    // What is replaced, by what, words of the line that is blamed, and words of the report.
+    // Columns: old text, new text, part of the reported source line, and part of the error message.
     let cases = [
         ("price / number]", "price / number / name]", "slots:", "no fix is"),
         ("price / number]", "price / number", "slots:", "not closed"),
@@ -313,7 +314,7 @@ fn the_command_line_prints_a_puzzle_and_ends_with_0_only_if_a_cure_holds() {
 #[test]
 fn a_listed_cure_has_the_judge_of_a_written_one() {
     let mut game = Game::new(&example());
-    // It keeps the assertion, and fails only under the variation.
+    // This fix passes the assertion, and fails only with the varied inputs.
     game.resume(&format!("{WIN}/cure-2")).expect("a cure");
     settle(&mut game);
     assert!(

@@ -1,4 +1,4 @@
-//! The editor of figures: its notation, its edits of the source, its gestures and its picture.
+//! Tests the figure editor: notation, source edits, gestures and rendering.
 
 mod figures;
 mod gestures;

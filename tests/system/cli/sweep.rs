@@ -1,10 +1,10 @@
-//! Shares of runs that kept a claim.
+//! Tests the `sweep` command, which reports the fraction of runs that satisfy each claim.
 
 use serde_json::Value;
 
 use super::{has_fields, json, lightcone, number, rows, word};
 
-/// Half of the letters are lost, so that what a claim says of a run depends on its seed.
+/// Arguments that set 50 % packet loss, so that a claim's verdict depends on the seed.
 const LOSSY: [&str; 4] = ["--assume", "reliable=false", "--dial", "reliable.loss=500000"];
 
 fn sweep(scene: &str, seeds: &str, settings: &[&str]) -> Value {

@@ -1,4 +1,5 @@
-//! The geometric check of the picture: with every set of switches, and with each switch's rescue, partition and clocks.
+//! Checks the layout of the `debris` picture for every combination of faults, and for each single fault with
+//! a rescue, a partition and each clock.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +13,7 @@ use super::{PHONE, caption, with};
 use crate::players::flaws::{Flaw, Found, flaws};
 use crate::players::pictures::texts;
 
-/// The picture in a window of 1366 × 657.
+/// The picture size in a 1366 × 657 window.
 const WIDE: (f64, f64) = (960.0, 440.0);
 
 fn look(model: &Model, case: &str, all: &mut BTreeSet<String>) {

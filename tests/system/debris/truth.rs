@@ -1,4 +1,5 @@
-//! Holds every sentence of the caption against the picture's arrows, in all 256 combinations of the switches.
+//! Checks every sentence of the `debris` caption against the arrows in the picture, for all 256 combinations
+//! of faults.
 
 use std::collections::BTreeSet;
 
@@ -10,14 +11,16 @@ use lightcone::scenes::debris::run::{Run, fallacies};
 
 use super::{PHONE, caption, message, plan, with};
 
-/// Words of a sentence, and whether that sentence is true of an arrow.
+/// A phrase that identifies a caption sentence, and a predicate that checks the sentence against a message
+/// arrow.
 type Rule<'a> = (&'static str, &'a dyn Fn(&Arrow) -> bool);
 
 fn arrival(arrow: &Arrow) -> Option<usize> {
     arrow.received?.1
 }
 
-/// Which events can be reached from one along lanes and arrows.
+/// Returns, for each event in the picture, whether it is reachable from the given event along lanes and
+/// arrows.
 pub fn future(picture: &Timetable, of: usize) -> Vec<bool> {
     let mut reached: Vec<bool> = Vec::new();
     for (event, dot) in picture.events.iter().enumerate() {
@@ -31,7 +34,8 @@ pub fn future(picture: &Timetable, of: usize) -> Vec<bool> {
     reached
 }
 
-/// Each arrow starts at its send, never runs backwards, and passes no wall.
+/// Asserts that each arrow starts at its send event, never goes back in time, and crosses no partition or
+/// firewall.
 pub fn check_geometry(picture: &Timetable) {
     let layout = picture.clone().lay_out(PHONE);
     for arrow in &picture.arrows {
@@ -52,7 +56,7 @@ pub fn check_geometry(picture: &Timetable) {
     }
 }
 
-/// Checks each sentence, and returns the patterns that they had.
+/// Asserts that each sentence of the caption is true of the picture, and returns the phrases that matched.
 fn check(model: &Model, faults: &[&str]) -> Vec<&'static str> {
     let (picture, caption) = (debris::picture(model).expect("a picture"), caption(model));
     check_geometry(&picture);
@@ -73,7 +77,7 @@ fn check(model: &Model, faults: &[&str]) -> Vec<&'static str> {
         it.received.is_none() && walls.any(|wall| (wall.times.0..wall.times.1).contains(&it.leaves))
     };
     let (mut subjects, mut patterns) = (Vec::from_iter(&picture.arrows), Vec::new());
-    // The remark on a rescue is a general moral.
+    // The remark after a rescue is a general lesson, not a statement about this run.
     let is_moral =
         Run::of(model.spec()).is_some_and(|it| it.rescued_from().is_some()) && !caption.links_retries;
     let remark = if is_moral { "" } else { caption.remark.trim_end_matches("You can drag it.") };

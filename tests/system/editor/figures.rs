@@ -1,4 +1,4 @@
-//! The figures that the editor's tests start from, and the dice for random edits.
+//! Sample figures and a random number generator for the editor tests.
 
 use lightcone_engine::base::{Cause, Chance, Draw, NodeId, Seed};
 use lightcone_formats::notation::source::Document;
@@ -22,7 +22,7 @@ impl Dice {
     }
 }
 
-/// The figures of the notation's guide, which use every kind of statement.
+/// Returns the example figures in `www/notation.md`, which use every kind of statement.
 pub fn guide() -> Vec<&'static str> {
     let blocks = include_str!("../../../www/notation.md").split("```figure\n").skip(1);
     blocks.map(|block| block.split_once("```").expect("a closed block").0).collect()

@@ -1,4 +1,4 @@
-//! Taps and drags, at the pixels of the picture.
+//! Tests taps and drags at pixel positions in the figure editor.
 
 use lightcone_app::editor::{Action, Editor, Stamps, View};
 use lightcone_diagram::Tone;
@@ -20,7 +20,7 @@ fn tap(editor: &mut Editor, place: (f64, f64)) {
     editor.gesture(Gesture::Tap(at(editor, place)));
 }
 
-/// A message from `a` to `b`, and `c` before its arrival.
+/// Returns an editor with a message from event `a` to event `b`, and a local event `c` before `b`.
 fn drawn() -> Editor {
     let mut editor = Editor::new("lanes P, Q, R", Stamps::Vector);
     drag(&mut editor, (0.0, 1.0), (1.0, 5.0));
@@ -104,7 +104,8 @@ fn black_and_white_travels_with_the_source() {
     assert!(linked.view() == view && is_plain(&linked));
 }
 
-/// Figure 1 of "Time, Clocks, and the Ordering of Events in a Distributed System", with the relations that its text states.
+/// Draws Figure 1 of Lamport's "Time, Clocks, and the Ordering of Events in a Distributed System", and checks
+/// the relations that the paper states.
 #[test]
 fn lamports_first_figure_is_drawn_and_named_as_in_the_paper() {
     let mut editor = Editor::new("lanes P, Q, R", Stamps::Lamport);
@@ -167,14 +168,14 @@ fn a_message_to_a_lane_that_is_down_is_lost_and_a_refusal_names_no_syntax() {
     assert_eq!(editor.caption().0, "That is not possible: \"Q\" is down.");
 }
 
-/// Taps a place, and chooses an action of its menu.
+/// Taps a position in the figure and chooses `action` from its context menu.
 fn choose(editor: &mut Editor, place: (f64, f64), action: Action) {
     tap(editor, place);
     assert!(editor.actions().contains(&action), "{action:?} at {place:?} in\n{}", editor.source());
     assert!(editor.act(action, ""), "{}\n{}", editor.caption().0, editor.source());
 }
 
-/// The statements of a pinned figure on the lanes P and Q.
+/// Returns the figure's statements joined by semicolons, without the two header lines.
 fn statements(editor: &Editor) -> String {
     Vec::from_iter(editor.source().lines().skip(2)).join("; ")
 }

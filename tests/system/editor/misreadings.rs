@@ -1,4 +1,4 @@
-//! A figure is read as it is meant, or refused by its line.
+//! Checks that ambiguous figure notation is either parsed as intended or rejected with a line number.
 
 use lightcone_app::log_figure;
 use lightcone_diagram::Axis;
@@ -7,7 +7,7 @@ use lightcone_import::{Text, packet_capture};
 
 use super::document;
 
-/// The lanes and the labels, as `draw` and the page read them.
+/// Parses a figure as the `draw` command and the page do, and returns a summary of its lanes and labels.
 fn read(source: &str) -> Result<String, String> {
     let trace = packet_capture::read(&Text::new(source)).map_err(|all| all[0].to_string())?.trace;
     let mut labels = Vec::from_iter(trace.events().map(|event| trace.label(event)));

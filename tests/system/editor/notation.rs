@@ -1,4 +1,4 @@
-//! Names of events, and cuts.
+//! Tests event names and cuts in the figure notation.
 
 use lightcone_analysis::lettered::{self, Cut};
 use lightcone_app::log_figure::{self, Form};
