@@ -74,7 +74,7 @@ fn the_syllabus_has_the_steps_and_terms_of_every_lesson() {
 }
 
 #[test]
-fn a_lesson_links_to_names_within_the_page_and_to_no_run() {
+fn lesson_text_keeps_named_links_but_drops_encoded_run_links() {
     let text = "# T\n\n## Last\n\n[a](#ghost/numbered), [b](#write=lease.abc), [c](#), [d](#v1.Ab_c), \
                 [e](#write=lease), [f](#write=)\n";
     let lesson = Lesson::parse("t", text, scene("thruster")).expect("a lesson");
@@ -85,13 +85,13 @@ fn a_lesson_links_to_names_within_the_page_and_to_no_run() {
 }
 
 #[test]
-fn the_module_has_the_core_lessons() {
+fn core_path_contains_all_core_lessons() {
     let core = syllabus::PARTS.iter().flat_map(|part| part.topics).filter(|topic| topic.is_core).count();
     assert_eq!((syllabus::core_path().filter(|topic| topic.is_core).count(), core), (12, 12));
 }
 
 #[test]
-fn next_follows_the_path_the_other_lessons_or_the_shelf() {
+fn next_button_at_the_end_of_a_lesson_follows_the_syllabus() {
     let at_end = |id: &str| {
         let lesson = lesson(id);
         let (mut model, last) = (opening(&lesson), lesson.lesson.steps.len() - 1);
@@ -113,7 +113,7 @@ fn next_follows_the_path_the_other_lessons_or_the_shelf() {
 }
 
 #[test]
-fn a_recap_asks_about_every_lesson_that_it_closes_and_links_those_of_the_shelf() {
+fn recap_has_a_question_per_lesson_and_links_optional_ones() {
     for recap in syllabus::Recap::all() {
         let text = read(&format!("www/recaps/{}.md", recap.id()));
         let asked = recap::read(&text).into_iter().flat_map(|section| match section {
@@ -138,7 +138,7 @@ fn a_recap_asks_about_every_lesson_that_it_closes_and_links_those_of_the_shelf()
 
 #[test]
 #[expect(deprecated, reason = "the released model must keep working")]
-fn on_the_front_page_both_say_they_were_first_and_only_the_rings_can_be_picked() {
+fn front_page_demo_plays_and_only_marked_events_are_selectable() {
     let mut model = Model::of_front_page(false);
     let claims = |model: &Model| {
         format!("{:?}", model.engine().cards(model.shown_now())).matches("I was first").count()
@@ -160,7 +160,7 @@ fn on_the_front_page_both_say_they_were_first_and_only_the_rings_can_be_picked()
 }
 
 #[test]
-fn one_key_leads_a_lecture_through_every_answer_of_the_path() {
+fn advance_key_completes_every_path_lesson_in_lecture_mode() {
     for topic in syllabus::path_lessons() {
         let mut model = crate::players::learner::learner(topic.id);
         for _ in 0..2 * topic.steps() {
@@ -176,7 +176,7 @@ fn ids(model: &Model) -> (&'static str, &'static str, usize) {
 }
 
 #[test]
-fn a_step_runs_the_scene_that_it_names_and_the_lesson_stays() {
+fn step_can_switch_scene_without_leaving_the_lesson() {
     let mut model = begun("thruster", TWO_SCENES, true, Some(1));
     assert_eq!(ids(&model), ("thruster", "crossed-letters", 1));
     guide(&mut model, LessonMsg::Choose(1));
@@ -194,7 +194,7 @@ fn a_step_runs_the_scene_that_it_names_and_the_lesson_stays() {
 }
 
 #[test]
-fn the_lab_keeps_the_lesson_and_the_run_of_another_scene_over_a_reload() {
+fn lab_restores_a_step_with_another_scene_after_reload() {
     let mut model = begun("thruster", TWO_SCENES, false, Some(1));
     assert_eq!(ids(&model), ("thruster", "crossed-letters", 1));
     model.update(Msg::Seek(3));

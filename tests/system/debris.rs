@@ -56,7 +56,7 @@ fn stroke(model: &mut Model, points: &[Point]) {
 }
 
 #[test]
-fn each_switch_has_its_own_verdict() {
+fn each_fault_has_its_own_outcome_caption() {
     let verdicts = Vec::from_iter(fallacies().map(|fault| caption(&with(&[fault])).headline));
     expect_test::expect![[r#"
         Draco is hit. Lyra's warning is lost on the way to Orion.
@@ -71,7 +71,7 @@ fn each_switch_has_its_own_verdict() {
 }
 
 #[test]
-fn each_rescue_has_24_pixels_on_a_phone_and_no_message_rescues_from_three_faults() {
+fn rescue_windows_span_24_pixels_and_no_message_solves_three_faults() {
     let mut rescues = Vec::new();
     for fault in fallacies().filter(|it| *it != "secure") {
         let run = Run::of(with(&[fault]).spec()).expect("a readable run");
@@ -94,7 +94,7 @@ fn each_rescue_has_24_pixels_on_a_phone_and_no_message_rescues_from_three_faults
 }
 
 #[test]
-fn a_tick_needs_a_new_message_that_carries_the_warning_past_one_fault() {
+fn check_mark_requires_a_new_message_that_overcomes_a_single_fault() {
     let mut model = with(&["reliable"]);
     debris::add(&mut model, message(2, 3, 50));
     assert!(caption(&model).headline.contains("Orion had not heard yet"));
@@ -121,7 +121,7 @@ fn a_tick_needs_a_new_message_that_carries_the_warning_past_one_fault() {
 }
 
 #[test]
-fn only_orions_receive_earns_the_attackers_tick() {
+fn attacker_task_is_solved_only_by_selecting_the_tampered_receive() {
     for event in 0..12 {
         let mut model = with(&["secure"]);
         let picture = debris::picture(&model).expect("a picture");
@@ -136,7 +136,7 @@ fn only_orions_receive_earns_the_attackers_tick() {
 }
 
 #[test]
-fn two_taps_and_keys_add_what_a_drag_previews() {
+fn dragging_tapping_and_keyboard_add_the_same_message() {
     let [mut dragged, mut tapped, mut typed] = [(); 3].map(|()| with(&["latency"]));
     let [from, to] = [2, 3].map(|lane| layout(&dragged).point(lane, 6.0));
     for input in [Input::Press(layout(&dragged).spot(from)), Input::Move(layout(&dragged).spot(to))] {
@@ -160,7 +160,7 @@ fn two_taps_and_keys_add_what_a_drag_previews() {
 }
 
 #[test]
-fn additions_survive_steps_a_flip_a_reload_and_a_link() {
+fn user_edits_survive_stepping_fault_toggles_reload_and_sharing() {
     let mut model = with(&[]);
     debris::toggle_partition(&mut model);
     let [start, end] = layout(&model).handles().expect("two handles");
@@ -192,7 +192,7 @@ fn additions_survive_steps_a_flip_a_reload_and_a_link() {
 }
 
 #[test]
-fn the_card_says_only_what_the_stamps_tell() {
+fn clock_card_concludes_only_what_timestamps_imply() {
     let read = |faults: &[&str], clock| {
         let mut model = with(faults);
         debris::choose_clock(&mut model, Some(clock));
@@ -216,7 +216,7 @@ fn the_card_says_only_what_the_stamps_tell() {
 }
 
 #[test]
-fn each_broken_law_opens_its_counterexample_and_leads_back() {
+fn each_violated_clock_property_opens_a_counterexample() {
     let mut harness = Harness { has_attacker: true, ..Harness::default() };
     harness.count::<Lamport, Vector>(500);
     let mut model = with(&["secure", "topology"]);
@@ -241,7 +241,7 @@ fn each_broken_law_opens_its_counterexample_and_leads_back() {
 }
 
 #[test]
-fn the_button_leads_through_seven_rescues_the_clocks_and_the_attacker_to_the_harness() {
+fn next_button_leads_through_all_tasks_to_the_test_harness() {
     let (mut model, mut asked) = (with(&["reliable"]), Vec::new());
     for _ in 0..14 {
         let run = Run::of(model.spec()).expect("a readable run");
@@ -266,7 +266,7 @@ fn the_button_leads_through_seven_rescues_the_clocks_and_the_attacker_to_the_har
 }
 
 #[test]
-fn a_drag_from_the_cross_sends_the_lost_message_again() {
+fn dragging_from_a_loss_marker_resends_the_message() {
     let mut model = with(&["reliable"]);
     let [lyra, orion] = [1, 2].map(|lane| layout(&model).point(lane, 3.7));
     stroke(&mut model, &[lyra.toward(orion, 0.55), orion]);

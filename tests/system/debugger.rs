@@ -91,7 +91,7 @@ fn gets(amount: u64) -> String {
 }
 
 #[test]
-fn it_opens_at_the_failure_and_steps_both_ways_through_the_run_or_a_node() {
+fn debugger_opens_at_the_failure_and_steps_in_both_directions() {
     let mut model = sandbox(PROGRAM);
     assert_eq!((debugger::view(&model), debugger::invitation(&model)), (None, Some(Invitation::Failure)));
     debugger::open(&mut model);
@@ -110,7 +110,7 @@ fn it_opens_at_the_failure_and_steps_both_ways_through_the_run_or_a_node() {
 }
 
 #[test]
-fn a_field_leads_to_its_changes_and_a_message_to_its_other_end() {
+fn fields_link_to_their_last_change_and_messages_to_their_other_end() {
     let mut model = sandbox(PROGRAM);
     debugger::open(&mut model);
     assert_eq!(view(&model).fields[0].1[0].last_change, Some(6), "Ada's `sent`, seen from the check");
@@ -135,7 +135,7 @@ fn a_field_leads_to_its_changes_and_a_message_to_its_other_end() {
 }
 
 #[test]
-fn the_marks_have_the_branch_that_ran_and_only_in_the_text_that_ran() {
+fn executed_lines_are_highlighted_only_in_unedited_source() {
     let mut model = sandbox(PROGRAM);
     for (turn, taken, other) in [(3, 18, 20), (5, 20, 18)] {
         debugger::go_to(&mut model, turn);
@@ -152,7 +152,7 @@ fn the_marks_have_the_branch_that_ran_and_only_in_the_text_that_ran() {
 }
 
 #[test]
-fn it_follows_the_transport_and_a_changed_run() {
+fn debugger_follows_playback_controls_and_run_changes() {
     let mut model = sandbox(PROGRAM);
     let first = model.trace().message_ref(model.trace().message_ids().next().expect("a message"), 0);
     model.update(Msg::Select(Selection::Node(NodeId(1))));
@@ -170,7 +170,7 @@ fn it_follows_the_transport_and_a_changed_run() {
 }
 
 #[test]
-fn it_follows_playback() {
+fn debugger_updates_during_playback() {
     let mut model = sandbox(PROGRAM);
     model.update(Msg::Guide(LessonMsg::Calm(false)));
     debugger::go_to(&mut model, 3);
@@ -187,7 +187,7 @@ fn it_follows_playback() {
 }
 
 #[test]
-fn a_wrong_answer_has_the_verdict_and_an_arrow_of_the_history_leads_to_its_handler() {
+fn failed_submission_shows_its_verdict_and_links_history_to_handlers() {
     let mut model = sandbox(include_str!("../challenges/counter/wrong-max-of-sums.txt"));
     judged::submit(&mut model);
     let verdict = screen::caption(&model).text;
@@ -211,7 +211,7 @@ fn a_wrong_answer_has_the_verdict_and_an_arrow_of_the_history_leads_to_its_handl
 }
 
 #[test]
-fn each_face_of_a_traitor_is_stepped_to() {
+fn debugger_steps_through_both_instances_of_a_byzantine_node() {
     let mut model = sandbox(&format!("// traitors: Ada\n{}", PROGRAM.replace("Ada, Bo", "Ada, Bo, Cy")));
     debugger::go_to(&mut model, 0);
     let inputs = walk(&mut model, Step::ForwardAtNode);
@@ -244,7 +244,7 @@ fn every_event_of_a_failed_submission_can_be_selected() {
 }
 
 #[test]
-fn a_sentence_of_a_story_opens_it_and_steps_tell_the_story() {
+fn selecting_a_story_sentence_opens_the_debugger() {
     let mut model = lesson(1);
     let late = "if self.count == 0 || net.now > 600 { self.count += 1; }";
     let program = model.text_to_mend().expect("a goal").replace("self.count += 1;", late);
@@ -289,7 +289,7 @@ fn the_run_follows_a_tapped_event_and_returns_on_closing() {
 }
 
 #[test]
-fn it_keeps_its_turn_through_an_added_print_and_closes_at_a_fix() {
+fn debugger_keeps_its_position_after_an_edit_and_closes_once_fixed() {
     let mut model = sandbox(PROGRAM);
     debugger::go_to(&mut model, 3);
     debugger::run_edited(&mut model, &PROGRAM.replace("+= amount;", "+= amount; println!(\"adds\");"), false);
@@ -300,7 +300,7 @@ fn it_keeps_its_turn_through_an_added_print_and_closes_at_a_fix() {
 }
 
 #[test]
-fn the_cards_light_the_turns_changes_in_any_order_of_visits() {
+fn node_cards_highlight_the_changes_of_the_selected_turn() {
     let (mut model, mut cache) = (sandbox(PROGRAM), StagingCache::default());
     for (turn, changed) in [(7, &["Bo sum"][..]), (2, &["Ada sent"]), (5, &[])] {
         debugger::go_to(&mut model, turn);

@@ -59,7 +59,7 @@ fn the_readme_shows_the_picture_that_its_command_draws() {
 }
 
 #[test]
-fn the_least_rust_version_is_that_of_the_manifest() {
+fn documented_minimum_rust_version_matches_the_manifest() {
     let least = concat!("Rust ", env!("CARGO_PKG_RUST_VERSION"), " or newer");
     for path in ["README.md", "docs/install.md"] {
         let text = page(path);
@@ -110,7 +110,7 @@ fn xtask_has_the_commands_that_the_manual_names() {
 }
 
 #[test]
-fn relative_links_lead_somewhere() {
+fn relative_links_resolve() {
     for page in pages() {
         let own = Path::new(ROOT).join(&page.path);
         for rest in prose(&page.text).split("](").skip(1).filter(|rest| !rest.starts_with("http")) {
@@ -152,7 +152,7 @@ fn named_paths_exist() {
 }
 
 #[test]
-fn the_lesson_page_has_every_key() {
+fn lesson_reference_documents_every_key() {
     let text = page("docs/lesson-reference.md");
     let scene = lightcone::scenes::find("thruster").expect("a scene");
     let refusal = Lesson::parse("keys", "# T\n\n## S\n\n```run\nweather: 1\n```", scene).expect_err("no key");

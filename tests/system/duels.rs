@@ -44,7 +44,7 @@ fn in_words(verdict: CureVerdict) -> String {
 }
 
 #[test]
-fn the_primary_button_leads_through_every_duel_and_each_choice_gets_its_verdict() {
+fn every_duel_can_be_completed_and_each_fix_gets_the_right_verdict() {
     let (mut duels, mut patches, mut found) = (0, 0, std::collections::BTreeSet::new());
     let (mut survey, mut forks) = (Survey::new("#step duel", 5), Vec::new());
     for Puzzle { id, spec, .. } in puzzles().into_iter().filter(|puzzle| puzzle.spec.has_slots()) {
@@ -120,7 +120,7 @@ fn the_primary_button_leads_through_every_duel_and_each_choice_gets_its_verdict(
 }
 
 #[test]
-fn honest_cures_hold_and_cheats_are_refused() {
+fn genuine_fixes_pass_and_cheats_are_rejected() {
     let (puzzles, mut lines) = (puzzles(), Vec::new());
     for file in std::fs::read_dir("tests/cures").expect("a folder").flatten() {
         let name = file.file_name().to_string_lossy().into_owned();
@@ -139,7 +139,7 @@ fn honest_cures_hold_and_cheats_are_refused() {
 }
 
 #[test]
-fn only_the_header_the_checks_and_the_inputs_are_locked() {
+fn fix_may_change_anything_except_header_checks_and_inputs() {
     let spec = example();
     let right = &spec.cures[2].version.text;
     let cases = [
@@ -174,7 +174,7 @@ fn only_the_header_the_checks_and_the_inputs_are_locked() {
 }
 
 #[test]
-fn an_address_brings_back_each_round_and_earns_no_mark() {
+fn url_restores_each_round_without_awarding_credit() {
     let (spec, mut game) = (example(), Game::new(&example()));
     let is_kept = |game: &mut Game| {
         settle(game);
@@ -216,7 +216,7 @@ fn an_address_brings_back_each_round_and_earns_no_mark() {
 }
 
 #[test]
-fn a_dead_end_is_announced_two_moves_later_and_only_a_hint_tells_the_way_back() {
+fn dead_end_is_announced_after_two_moves_and_a_hint_offers_undo() {
     let mut game = puzzle("handshake");
     // The fourth move delivers *Pay* before it has been duplicated.
     let moves = Move::read("c0.1.0-d0.1.0-d1.0.0-d0.1.1-d1.0.1-d0.1.2").expect("moves");
@@ -288,7 +288,7 @@ fn the_linter_checks_patch_slots_and_guards() {
 }
 
 #[test]
-fn the_command_line_prints_a_puzzle_and_ends_with_0_only_if_a_cure_holds() {
+fn cli_prints_a_puzzle_and_succeeds_only_for_a_correct_fix() {
     let file = format!("{}/cure.rs", env!("CARGO_TARGET_TMPDIR"));
     let judge = ["judge", &file, "--puzzle", "commit", "--json"];
     let given = lightcone(&["exercise", "commit"]).out;
@@ -312,7 +312,7 @@ fn the_command_line_prints_a_puzzle_and_ends_with_0_only_if_a_cure_holds() {
 }
 
 #[test]
-fn a_listed_cure_has_the_judge_of_a_written_one() {
+fn predefined_fixes_are_verified_like_user_written_ones() {
     let mut game = Game::new(&example());
     // This fix passes the assertion, and fails only with the varied inputs.
     game.resume(&format!("{WIN}/cure-2")).expect("a cure");
@@ -324,7 +324,7 @@ fn a_listed_cure_has_the_judge_of_a_written_one() {
 }
 
 #[test]
-fn the_editor_states_the_model_and_a_cure_outside_it_is_told_its_line() {
+fn fix_that_exceeds_the_stated_model_is_reported_at_its_line() {
     let mut game = puzzle("vote");
     follow_hints(&mut game, &mut |_| {});
     game.update(GameMsg::Write);

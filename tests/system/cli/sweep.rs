@@ -12,7 +12,7 @@ fn sweep(scene: &str, seeds: &str, settings: &[&str]) -> Value {
 }
 
 #[test]
-fn shares_are_those_of_the_runs_one_by_one() {
+fn sweep_counts_match_individual_runs() {
     let report = sweep("crossed-letters", "0..12", &LOSSY);
     assert_eq!((word(&report, "scene"), number(&report, "runs")), ("crossed-letters", 12));
     assert_eq!(report["seeds"], serde_json::json!(["0", "12"]));
@@ -40,7 +40,7 @@ fn shares_are_those_of_the_runs_one_by_one() {
 }
 
 #[test]
-fn a_sweep_at_the_scene_s_own_settings_counts_what_claims_counts() {
+fn default_sweep_matches_the_claims_command() {
     let claims = lightcone(&["claims", "last-write-wins", "--seeds", "0..20"]);
     let claims: Value = serde_json::from_str(&claims.out).expect("it is JSON");
     let report = sweep("last-write-wins", "0..20", &[]);
@@ -52,7 +52,7 @@ fn a_sweep_at_the_scene_s_own_settings_counts_what_claims_counts() {
 }
 
 #[test]
-fn more_runs_make_the_interval_narrower() {
+fn more_runs_narrow_the_confidence_interval() {
     let width = |seeds: &str| -> i64 {
         let report = sweep("crossed-letters", seeds, &LOSSY);
         rows(&report, "claims").iter().map(|row| number(row, "high_ppm") - number(row, "low_ppm")).sum()
@@ -62,7 +62,7 @@ fn more_runs_make_the_interval_narrower() {
 }
 
 #[test]
-fn a_person_reads_a_line_a_claim() {
+fn text_output_prints_one_line_per_claim() {
     let args = [&["sweep", "crossed-letters", "--seeds", "0..100"], &LOSSY[..]].concat();
     let answer = lightcone(&args);
     assert_eq!((answer.status, answer.err.as_str()), (0, ""));

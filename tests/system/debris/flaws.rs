@@ -35,7 +35,7 @@ fn look(model: &Model, case: &str, all: &mut BTreeSet<String>) {
 }
 
 #[test]
-fn the_picture_has_no_flaw() {
+fn debris_picture_has_no_layout_flaws() {
     let mut all = BTreeSet::new();
     for bits in 0..256_u32 {
         let faults =

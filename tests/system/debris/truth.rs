@@ -166,7 +166,7 @@ fn check(model: &Model, faults: &[&str]) -> Vec<&'static str> {
 }
 
 #[test]
-fn every_sentence_agrees_with_the_arrows() {
+fn every_caption_sentence_matches_the_diagram() {
     let mut seen = BTreeSet::new();
     for bits in 0..256_u64 {
         let faults =

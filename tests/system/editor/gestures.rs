@@ -29,7 +29,7 @@ fn drawn() -> Editor {
 }
 
 #[test]
-fn stamps_and_cones_follow_a_drag_before_the_source_does() {
+fn drag_previews_timestamps_and_causal_cones_without_editing_the_source() {
     let mut editor = drawn();
     let (source, from, to) = (editor.source().to_owned(), at(&editor, (1.0, 2.0)), at(&editor, (1.0, 8.0)));
     editor.gesture(Gesture::Drag(from, to));
@@ -52,7 +52,7 @@ fn an_arrow_into_the_past_is_refused_with_the_reason() {
 }
 
 #[test]
-fn the_place_where_a_drag_begins_decides_what_it_does() {
+fn drag_action_depends_on_its_starting_point() {
     for (from, to, statement) in [
         ((0.75, 4.0), (2.0, 6.0), "R [b] receives a"),
         ((0.75, 4.0), (1.0, 2.0), "Q [c] receives a"),
@@ -70,7 +70,7 @@ fn the_place_where_a_drag_begins_decides_what_it_does() {
 }
 
 #[test]
-fn a_dragged_cut_says_which_message_breaks_it() {
+fn inconsistent_cut_names_the_offending_message() {
     let mut editor = drawn();
     editor.add_cut();
     drag(&mut editor, (1.0, 3.5), (1.0, 7.0));
@@ -81,7 +81,7 @@ fn a_dragged_cut_says_which_message_breaks_it() {
 }
 
 #[test]
-fn typing_is_one_step_of_undo_and_a_mistake_blocks_edits() {
+fn typing_is_one_undo_step_and_syntax_errors_block_gestures() {
     let mut editor = drawn();
     ["lanes P", "lanes P,"].into_iter().for_each(|source| editor.type_source(source));
     tap(&mut editor, (0.0, 9.0));
@@ -91,7 +91,7 @@ fn typing_is_one_step_of_undo_and_a_mistake_blocks_edits() {
 }
 
 #[test]
-fn black_and_white_travels_with_the_source() {
+fn monochrome_setting_is_stored_in_the_source() {
     let (mut editor, view) = (drawn(), View { stamps: Stamps::Lamport, is_monochrome: true });
     let is_plain = |editor: &Editor| {
         let drawing = editor.drawing((1_400.0, 700.0));
@@ -149,7 +149,7 @@ fn naming_all_events_changes_nothing_else() {
 }
 
 #[test]
-fn a_message_to_a_lane_that_is_down_is_lost_and_a_refusal_names_no_syntax() {
+fn message_to_a_crashed_lane_is_drawn_as_lost() {
     let mut editor =
         Editor::new("lanes P, Q\nwait 2\nQ crashes\nwait 3\nQ restarts\nQ crashes", Stamps::None);
     editor.gesture(Gesture::Drag(at(&editor, (0.0, 1.0)), at(&editor, (1.0, 4.0))));
@@ -181,7 +181,7 @@ fn statements(editor: &Editor) -> String {
 }
 
 #[test]
-fn a_crash_loses_what_would_only_arrive_and_ends_before_the_lane_acts_again() {
+fn inserted_crash_drops_arrivals_and_restarts_before_later_sends() {
     let request = "P [a] -> Q; Q [b]; Q [c] receives a";
     let reply = "P [a] -> Q; Q [b] receives a; Q [c] -> P; P [d] receives c; cut C: P 1, Q 2";
     for (before, place, after) in [
@@ -212,7 +212,7 @@ fn a_crash_loses_what_would_only_arrive_and_ends_before_the_lane_acts_again() {
 }
 
 #[test]
-fn the_menu_of_a_send_or_a_receive_says_that_its_message_gets_the_label() {
+fn label_action_on_a_send_or_receive_labels_the_message() {
     let mut editor = Editor::new("P [a] -> Q [b]: write\nQ [c]", Stamps::None);
     for (event, title) in ["Label message", "Label message", "Label"].into_iter().enumerate() {
         editor.select(Some(Target::Event(event)));
@@ -238,7 +238,7 @@ fn a_tap_after_the_last_crash_restarts_the_lane_there() {
 }
 
 #[test]
-fn new_events_continue_the_naming_in_use() {
+fn new_events_follow_the_existing_naming_scheme() {
     for (source, names) in [
         ("P [a] -> Q [b]", "c d e"),
         ("P [p1] -> Q [q1]\nP [p4]\nQ [start]", "p5 q2 r1"),

@@ -16,7 +16,7 @@ fn read(source: &str) -> Result<String, String> {
 }
 
 #[test]
-fn no_part_of_an_arrow_joins_a_lanes_name() {
+fn arrow_characters_are_not_parsed_into_lane_names() {
     for arrow in ["->>+", "-->>-", "->+", "-->-", " ->> +", "->>- ", "-->", "--->", "-->>", "==>", "⟶", "--x"]
     {
         let source = format!("app{arrow}till: pay\ntill->>app: receipt");
@@ -25,7 +25,7 @@ fn no_part_of_an_arrow_joins_a_lanes_name() {
 }
 
 #[test]
-fn what_means_something_else_is_refused_by_its_line() {
+fn likely_notation_mistakes_are_rejected_with_line_and_advice() {
     for (line, advice) in [
         ("cut: P 1, Q 1", "`cut C: P 2, Q 1`"),
         ("Cut2: P=1 Q=0", "`cut C: P 2, Q 1`"),
@@ -92,7 +92,7 @@ fn what_means_something_else_is_refused_by_its_line() {
 }
 
 #[test]
-fn labels_and_lanes_that_only_look_alike_stay() {
+fn valid_input_that_resembles_a_mistake_is_accepted() {
     for (source, meant) in [
         ("lanes P, cut\ncut: P 1", "P cut: P 1"),
         ("P -> Q: \"x; Q -> P: y\"", "P Q: x; Q -> P: y"),
