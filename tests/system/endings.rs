@@ -1,4 +1,5 @@
-//! The laws of the picture on which a game ends, on every built-in puzzle's shortest win and on the attack on each cure.
+//! Checks the final picture of a puzzle game, for each built-in puzzle's shortest win and for the attack on
+//! each fix.
 
 use std::sync::Arc;
 
@@ -13,9 +14,10 @@ use lightcone_course::puzzle::Examined;
 
 use crate::players::flaws::{Rules, Survey, through_events, words};
 
-/// The picture's room on a desk and on a phone.
+/// The space available for the picture on a desktop and on a phone, in pixels.
 const ROOMS: [(f64, f64); 2] = [(1010.0, 640.0), (376.0, 470.0)];
-/// The radius of a timer's mark and half an arrow's width, in pixels.
+/// The distance in pixels at which an arrow touches an event: the radius of a timer marker plus half the
+/// arrow's width.
 const TOUCH: f64 = 10.5;
 
 fn puzzles() -> Vec<(String, Arc<PuzzleSpec>)> {
@@ -50,7 +52,8 @@ fn figures<'d>(drawing: &'d Drawing, class: &str) -> Vec<&'d Figure> {
     drawing.layers.iter().flatten().filter(|figure| figure.class == class).collect()
 }
 
-/// Has the last picture of a puzzle checked in each room, and returns what it leaves out.
+/// Checks a puzzle's final picture at desktop and phone sizes, and returns a description of each missing
+/// element.
 fn omissions(survey: &mut Survey, id: &str, case: &str, view: &BoardView) -> Vec<String> {
     let rooms = ROOMS.into_iter().zip(["wide", "phone"]);
     rooms
@@ -86,7 +89,7 @@ fn omissions_in(
     law(names.iter().eq(view.cards.iter().map(|card| &card.name)), "a lane has no name");
 
     law(said("band").len() == view.bands.len(), "a band is not drawn");
-    // A short band that another follows may have no room for its text.
+    // A short band that is followed by another may be too small for its text.
     let mut kept = view.bands.iter().filter(|band| !band.is_replaced);
     law(kept.all(|band| said("band-text").contains(&band.text)), "a band has no text");
 
@@ -104,13 +107,14 @@ fn omissions_in(
     found
 }
 
-/// The red marks, each with its column.
+/// Returns the column index and label of each move that is marked in red as a cause of the failure.
 pub fn marks(game: &Game) -> Vec<(usize, String)> {
     let causes = game.shown().view.columns.into_iter().map(|column| column.cause);
     causes.enumerate().filter(|(_, cause)| !cause.is_empty()).collect()
 }
 
-/// What is wrong with the last frame of a cure. A wrong one must be blamed, and a right one have its good outcome.
+/// Returns the defects in the final picture of a fix. An incorrect fix must highlight the rule at fault, and
+/// a correct fix must show the good outcome.
 pub fn ending_faults(survey: &mut Survey, game: &Game, cure: &Cure, (id, case): (&str, &str)) -> Vec<String> {
     let (shown, spec) = (game.shown(), game.spec().expect("a puzzle"));
     let mut found = omissions(survey, id, case, &shown.view);
@@ -152,12 +156,12 @@ fn every_win_attack_and_victory_is_whole_and_no_arrow_or_label_misleads() {
             if !cure.is_sound {
                 let Some(run) = attack(&spec, Some(nth)) else { continue };
                 game.update(GameMsg::Start);
-                // Beyond the budget, the game goes on by itself.
+                // Once the move budget is spent, the game continues automatically.
                 for made in run.moves() {
                     game.update(GameMsg::Play(made));
                 }
             }
-            // `duels.rs` has the verdict on a right cure of the slots.
+            // `duels.rs` covers the correct fixes that are assembled from slots.
             if cure.is_sound && cure.choice.is_empty() {
                 crate::games::settle(&mut game);
             } else if cure.is_sound {

@@ -1,4 +1,5 @@
-//! The mock exam's addresses, stored answers and marks, the exam for the room, and the ways into Practice and the puzzles.
+//! Tests mock exams (URLs, stored answers and grading), printed exams, and the links from lessons to practice
+//! problems and puzzles.
 
 use lightcone::analysis::practice::{Answer, Kind};
 use lightcone::scenes::lesson::syllabus::{self, puzzle_sets};
@@ -10,7 +11,7 @@ use lightcone_app::practice::{Address, Attempt, authored};
 use lightcone_app::puzzle::Group;
 use lightcone_app::route::Route;
 
-/// The most links of a summary, which has room for ten controls in all.
+/// The maximum number of practice links in a lesson summary, which has space for ten controls in total.
 const MAX_LINKS: usize = 3;
 
 fn exam(fragment: &str) -> Result<Exam, String> {
@@ -20,7 +21,8 @@ fn exam(fragment: &str) -> Result<Exam, String> {
     Exam::parse(path)
 }
 
-/// Never change a line: users have these addresses. A problem's own address keeps its figure.
+/// Never change these cases, because users have saved the URLs. Each problem's own URL in turn determines its
+/// figure.
 #[test]
 fn an_address_keeps_its_problems() {
     let pinned = [
@@ -100,7 +102,7 @@ fn a_marked_sitting_explains_its_mistake_and_takes_no_answer() {
 
 #[test]
 fn every_kind_and_puzzle_is_reached_from_a_lesson() {
-    // `broadcast` has taken the place of `delivery`.
+    // `broadcast` replaces `delivery`.
     let kinds = Vec::from_iter(Kind::KNOWN.into_iter().map(Kind::id).filter(|id| *id != "delivery"));
     assert!(kinds.iter().all(|id| KINDS.iter().any(|it| it.id == *id)), "{kinds:?}");
     assert_eq!([KINDS.len(), ways::kinds().count()], [kinds.len(); 2]);
@@ -119,7 +121,7 @@ fn every_kind_and_puzzle_is_reached_from_a_lesson() {
     }
 }
 
-/// Never change it: teachers have such files, and the sheets that they printed from them.
+/// A saved exam file. Never change it: teachers have files in this format, and sheets printed from them.
 const SAVED: &str = "lightcone-exam: 1\ntitle: Prüfung: <b>1\nsize: large\nvector: 12\nconstruct: 3\n\
                      seed: ffffffffffffffff\nseed: 0000000000000007\nend\n";
 
@@ -150,7 +152,7 @@ fn the_endings_questions_have_one_order_on_a_variants_sheet_and_key() {
             right
         }))
     };
-    // Never change these: teachers mark printed sheets by them. The fourth question is a matrix.
+    // Never change these: teachers grade printed sheets by them. The fourth question is a matrix.
     assert_eq!([0, u64::MAX].map(right_places), [[1, 0, 1, 3, 3], [0, 1, 0, 3, 2]]);
 }
 

@@ -1,4 +1,4 @@
-//! The Lab's first run, and what each of the eight switches looks like in it.
+//! Tests the Lab's initial run, and how each of the eight fallacy switches is visualised.
 
 use std::collections::BTreeSet;
 
@@ -104,7 +104,7 @@ fn the_bill_is_the_price_of_the_bytes_and_frames_that_a_node_sent() {
     for card in stage(&model).cards {
         let frames =
             trace.fates().filter(|it| it.effect == "carried" && trace.sender(it.message) == card.view.node);
-        // The scene charges 25 cents for a thousand bytes, and 5 cents a frame.
+        // The scene charges 25 cents per 1,000 bytes and 5 cents per frame.
         let euros: f64 = frames.map(|frame| frame.size as f64 * 0.25 / 1_000.0 + 0.05).sum();
         let bill = card.view.rows.iter().find(|row| row.label == "bill").map(|row| &row.widget);
         assert!(

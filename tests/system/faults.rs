@@ -1,4 +1,5 @@
-//! The faults against their contracts and against known results, on small programs and by what the trace shows.
+//! Checks each fault against its specification and known results, by running small programs and inspecting
+//! the trace.
 
 mod administrator;
 mod bandwidth;

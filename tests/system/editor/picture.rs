@@ -1,4 +1,4 @@
-//! The layout of lettered diagrams.
+//! Tests the layout of diagrams with named events, as drawn by the figure editor.
 
 use lightcone_app::editor::{Editor, Stamps};
 use lightcone_diagram::instruments::Rect;
@@ -116,7 +116,7 @@ fn in_an_exam_a_selected_event_has_no_cones_and_no_relations() {
     }
 }
 
-/// A figure with labels, long names, losses, messages from and to the outside, a crash and cuts.
+/// Generates a dense random figure with labels, long names, lost and external messages, a crash and cuts.
 fn crowded(dice: &mut Dice, stamps: Stamps) -> Editor {
     let lanes = 2 + dice.below(4);
     let mut source = format!("lanes {}\n", ["P", "Q", "R", "S", "T"][..lanes].join(", "));
@@ -172,7 +172,7 @@ fn no_stamp_label_or_handle_covers_an_arrowhead_or_a_label_and_a_file_has_the_sa
             assert_eq!((boxes(&file, &WORDS), boxes(&file, &["arrow"])), (words, heads), "{context}");
             assert!(boxes(&file, &["handle"]).is_empty());
             survey.forbid(&context, Rules::lettered(whole.radius).flaws(&file));
-            // What is in sight does not depend on what is left out beyond it.
+            // Culling off-screen elements must not change the layout of visible ones.
             let in_sight = |rect: &Rect| rect.x < room.0 && rect.y < room.1;
             assert!(layout.boxes().filter(in_sight).eq(whole.boxes().filter(in_sight)), "{context}");
             for (event, stamp) in whole.stamps.iter().flatten().enumerate() {
@@ -189,7 +189,7 @@ fn no_stamp_label_or_handle_covers_an_arrowhead_or_a_label_and_a_file_has_the_sa
     survey.finish();
 }
 
-/// Whether a point lies in a polygon, by the number of edges to its right.
+/// Returns whether a point lies inside a polygon, by ray casting.
 fn is_inside(at: Point, corners: &[Point]) -> bool {
     let edges = corners.iter().zip(corners.iter().cycle().skip(1));
     let level = edges.filter(|(from, to)| (from.y > at.y) != (to.y > at.y));

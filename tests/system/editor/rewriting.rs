@@ -1,4 +1,4 @@
-//! What an edit does to a source that was typed.
+//! Tests how graphical edits rewrite a figure's hand-typed source.
 
 use lightcone_diagram::lettered::Lettered;
 use lightcone_formats::notation::source::{Arm, Edit, End, Refusal, Slot, from_run, to_run};

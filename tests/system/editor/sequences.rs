@@ -1,4 +1,5 @@
-//! Sequence diagrams of Mermaid and PlantUML: their translation, its remarks, and the editor that shows it.
+//! Tests the conversion of Mermaid and PlantUML sequence diagrams to figures, its warnings, and its use in
+//! the editor.
 
 use lightcone_analysis::{Causality, Relation};
 use lightcone_app::editor::{Editor, Stamps, View};
@@ -13,7 +14,8 @@ fn mermaid(body: &str) -> String {
     format!("sequenceDiagram\n{body}")
 }
 
-/// The comment keeps the text from being a figure as it stands.
+/// Wraps `body` in a PlantUML document. The added comment stops the text from also being valid figure
+/// notation.
 fn plantuml(body: &str) -> String {
     format!("@startuml\n' a comment\n{body}\n@enduml")
 }
@@ -24,7 +26,7 @@ fn only(text: &str) -> Diagram {
     all.remove(0)
 }
 
-/// The statements of the translation, with ` | ` between them.
+/// Converts a sequence diagram to figure notation, and returns its statements separated by `|`.
 fn translation(text: &str) -> String {
     let document = only(text).document().unwrap_or_else(|mistakes| panic!("{text}\n{mistakes:?}"));
     let lines = document.source().lines().filter(|line| !line.starts_with('#') && !line.starts_with("wait"));
@@ -147,7 +149,7 @@ fn one_run_is_drawn_and_the_remarks_say_which() {
     assert_eq!(long.remarks, ["Left out: the ends of long labels (line 2)."]);
 }
 
-/// The relation of each label's first event to that of another.
+/// Returns the causal relation between the first events with each of the two labels.
 fn relation(text: &str, labels: [&str; 2]) -> Relation {
     let document = only(text).document().expect("a figure");
     let trace = &document.figure().trace;

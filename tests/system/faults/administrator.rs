@@ -1,4 +1,5 @@
-//! What `administrator` lets in: borders, their limits and windows, versions, and hands that reach their own.
+//! Tests the `administrator` fault: rate limits, filters and maintenance windows at agency borders, version
+//! rollouts, and restrictions on user actions.
 
 use std::sync::Arc;
 
@@ -14,7 +15,8 @@ use crate::players::{A, B, assert_share, beacon, faults_with, finish, run};
 const MILLISECOND: i64 = 1_000_000;
 const SECOND: i64 = 1_000 * MILLISECOND;
 
-/// The dials that make `administrator` do nothing to packets; a test then turns one.
+/// Dial values that stop the `administrator` fault from affecting packets, so that a test can enable one
+/// effect.
 const CALM: [(&str, i64); 5] = [
     ("administrator.rate", 1_000_000),
     ("administrator.burst", 1_000_000),
@@ -27,12 +29,12 @@ fn only(dials: &[(&str, i64)]) -> Vec<FaultSetting> {
     faults_with(&["administrator"], &[dials, &CALM].concat())
 }
 
-/// A beat each millisecond from the first agency's node to the second's.
+/// Returns a setup that sends one message per millisecond across the border between two agencies.
 fn border(beats: u64, dials: &[(&str, i64)]) -> Setup {
     beacon(Topology::mesh(2, Duration::millis(1)), Duration::millis(1), beats, only(dials))
 }
 
-/// For each beat whether it was turned away, by this word.
+/// Returns, for each message, whether it was dropped for the reason `effect`.
 fn refused(engine: &Engine, effect: &str) -> Vec<bool> {
     let trace = engine.trace();
     let is_refused = |message| trace.fate(message).iter().any(|entry| entry.effect == effect);
@@ -51,7 +53,8 @@ fn calm_dials_do_nothing_and_what_stays_at_home_is_left_alone() {
 #[test]
 fn a_border_takes_as_many_as_its_bucket_has_tokens() {
     let engine = run(border(3_000, &[("administrator.rate", 200), ("administrator.burst", 30)]));
-    // The same by when a message is due (the generic cell rate algorithm): each 5 ms one, and 29 of them too early.
+    // Model the bucket with the generic cell rate algorithm: one message is due every 5 ms, and may be up to
+    // 29 intervals early.
     let (mut due, mut expected) = (0_i64, Vec::new());
     for at in 1..=3_000 {
         let conforms = at >= due - 29 * 5;
@@ -80,7 +83,7 @@ fn each_further_agency_takes_its_share_of_what_the_one_before_it_takes() {
         refused(&engine, "rate limit").into_iter().filter(|refused| !refused).count()
     };
     for from in 0..4 {
-        // 240 a second, 60, 15, and 3 (a share of a message is none), for four seconds; and five at once.
+        // Four seconds at 240, 60, 15 and 3 (rounded down) messages per second, plus a burst of five.
         for (to, rate) in [240, 60, 15, 3].into_iter().enumerate().filter(|(to, _)| *to != usize::from(from))
         {
             let expected = 5 + 4 * rate - 1;
@@ -147,7 +150,7 @@ fn agencies_go_by_times_of_their_own_and_go_right_again() {
     assert_eq!(steps.iter().map(|&event| trace.node(event)).collect::<Vec<_>>(), [B]);
 }
 
-/// One node says something to another each millisecond.
+/// A test program in which node `from` sends a message to node `to` every millisecond.
 #[derive(Clone, Debug, Serialize)]
 struct Talker {
     from: NodeId,
@@ -177,7 +180,7 @@ impl Program for Talker {
     }
 }
 
-/// Decides at every tick which version it runs.
+/// A test program that records its software version on every tick.
 #[derive(Clone, Debug, Serialize)]
 struct Clerk;
 
@@ -251,7 +254,7 @@ fn hands_reach_the_nodes_of_their_own_agency_alone() {
     assert!(engine.act(&Act::Resume(A)).is_err(), "now the other agency's nodes are yours");
     engine.act(&Act::Assume { fault: "administrator".into(), held: true }).expect("anyone may");
     engine.act(&Act::Resume(A)).expect("with one administrator all are yours");
-    // The script is no hand.
+    // Scripted acts are not restricted to the user's agency.
     let paused = run(setup);
     assert!(paused.trace().spans().any(|span| span.kind == SpanKind::Pause && span.to.is_some()));
     assert!(paused.trace().now() > TrueTime::ZERO);

@@ -1,4 +1,4 @@
-//! What `bandwidth` lets in, against queues worked out by hand and a naive queue.
+//! Checks the `bandwidth` fault against precomputed timings and a naive queue model.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -11,10 +11,10 @@ use lightcone::sim::{
 use crate::faults::talker::{Lengths, Talker, signed, talk};
 use crate::players::{A, B, faults_with, finish, run};
 
-/// A byte takes a microsecond.
+/// A link capacity at which each byte takes one microsecond.
 const CAPACITY: (&str, i64) = ("bandwidth.capacity", 8_000_000);
 
-/// Enough for whatever comes.
+/// A queue size large enough never to overflow.
 const ROOMY: (&str, i64) = ("bandwidth.queue", 100_000_000);
 
 fn pair() -> Topology {
@@ -29,7 +29,7 @@ fn poisson(every: Duration, lengths: Lengths, long: Duration, seed: u64, dials: 
     talk(talker(every, lengths), pair(), long, seed, faults_with(&["bandwidth"], dials))
 }
 
-/// What goes out at once at the start, over a chain of so many links.
+/// Returns a setup that sends all the messages in `first` at time zero, over a chain of `hops` links.
 fn burst(first: &[(Class, &'static str, u64)], hops: usize, dials: &[(&str, i64)]) -> Setup {
     let to = NodeId(hops as u16);
     let talker = Talker { first: first.to_vec(), to, ..talker(Duration::ZERO, Lengths::Fixed(0)) };
@@ -37,7 +37,7 @@ fn burst(first: &[(Class, &'static str, u64)], hops: usize, dials: &[(&str, i64)
     talk(talker, chain, Duration::secs(100), 1, faults_with(&["bandwidth"], dials))
 }
 
-/// Label and time of each arrival, in microseconds.
+/// Returns the label and arrival time (in microseconds) of each delivered message, in arrival order.
 fn arrivals(engine: &Engine) -> Vec<(String, u64)> {
     let trace = engine.trace();
     let mut all: Vec<_> = trace
@@ -60,10 +60,10 @@ const THREE: [(Class, &str, u64); 3] =
 #[test]
 fn frames_go_one_after_the_other_on_each_link() {
     let one = run(burst(&THREE, 1, &[CAPACITY, ROOMY]));
-    // A hop takes a microsecond beside the transmission.
+    // Each hop takes one microsecond in addition to the transmission time.
     assert_eq!(arrivals(&one), named(&[("a", 101), ("b", 401), ("c", 451)]));
-    // On the second link each finds it free but for c, which came 50 µs after b with 300 µs to go: 802 = 401 + 301
-    // + 100, since b waits for nobody and c for b.
+    // On the second link only c waits, because it arrives 50 µs into b's 300 µs. So b arrives at 401 + 301 =
+    // 702, and c 50 µs later.
     let two = run(burst(&THREE, 2, &[CAPACITY, ROOMY]));
     assert_eq!(arrivals(&two), named(&[("a", 202), ("b", 702), ("c", 752)]));
 }
@@ -84,22 +84,23 @@ fn a_megabyte_of_debug_output_starves_the_mission_unless_the_mission_goes_first(
         let command = arrivals(&engine).into_iter().find(|(label, _)| label == "command").map(|(_, at)| at);
         (command, lost.count())
     };
-    // A frame of 1,000 bytes takes 8 ms at 1 Mbit/s, the command 0.8.
+    // At 1 Mbit/s, a 1,000-byte frame takes 8 ms and the command 0.8 ms.
     let (priority, small) = (("bandwidth.discipline", 1), ("bandwidth.queue", 64_000));
     assert_eq!(flood(&[ROOMY]), (Some(8_000_801), 0), "with a long queue it comes after eight seconds");
-    // The one on the line, 64 that wait; the command finds no room.
+    // One frame is being sent and 64 fill the queue, so the command is dropped.
     assert_eq!(flood(&[small]), (None, 936), "with a short one it does not come at all");
     assert_eq!(flood(&[small, priority]), (Some(8_801), 935), "with priority it waits for one frame");
 }
 
-/// A line with tail drop, frame by frame: how long each waits, or `None` where it is lost.
+/// A reference model of a tail-drop queue. Given each frame's `(arrival time, bytes)`, returns its waiting
+/// time in nanoseconds, or `None` if it is dropped.
 fn naive(frames: &[(u64, u64)], room: u64) -> Vec<Option<u64>> {
-    // Of those accepted: when it begins, when it has left, its bytes.
+    // The transmission start time, end time and size of each accepted frame.
     let mut accepted: Vec<(u64, u64, u64)> = Vec::new();
     let mut waits = Vec::new();
     for &(at, bytes) in frames {
         let free_at = accepted.last().map_or(0, |&(_, end, _)| end);
-        // One that begins right now was let go after this one came, since it was asked for later.
+        // A frame whose transmission starts at exactly this time does not count as waiting.
         let waiting: u64 = accepted.iter().rev().take_while(|(begin, ..)| *begin > at).map(|f| f.2).sum();
         if free_at > at && waiting + bytes > room {
             waits.push(None);

@@ -1,4 +1,4 @@
-//! What the hazards do to nodes: clocks, pauses and crashes.
+//! Tests the faults that affect nodes: `clocks`, `pauses` and `crashes`.
 
 use std::sync::Arc;
 
@@ -18,7 +18,7 @@ fn many(faults: Vec<FaultSetting>, long: Duration) -> Engine {
     Engine::new(Arc::new(Setup { horizon: TrueTime::ZERO + long, ..beacon(star, long, 1, faults) }))
 }
 
-/// The values of a dial's uniform effect on many nodes: within bounds, and as wide as they should be.
+/// Asserts that `values` look uniformly distributed between plus and minus the given bound.
 fn assert_fills(values: &[f64], most: f64, what: &str) {
     assert!(values.iter().all(|value| value.abs() <= most), "{what} beyond {most}");
     assert_mean(values, 0.0, most / 3_f64.sqrt(), what);
@@ -64,7 +64,7 @@ fn a_time_service_steps_large_errors_and_slews_small_ones() {
     let worst = |engine: &Engine| {
         NodeId::first(MANY).map(|n| engine.clock(n).ahead_ns(engine.now()).unsigned_abs()).max()
     };
-    // 50 ppm gain half a millisecond in 10 s, and the service is off by up to one.
+    // A drift of 50 ppm adds 0.5 ms in 10 s, and the time service is off by up to 1 ms.
     let good = Some(1_500_000);
     let large = run_with(10 * SECOND, 0);
     let off_by_much = NodeId::first(MANY)
@@ -104,7 +104,8 @@ fn spans(trace: &Trace, kind: SpanKind) -> Vec<Span> {
     trace.spans().filter(|span| span.kind == kind).collect()
 }
 
-/// How long the ended spans lasted, and how long each node was well between two of them.
+/// Returns the durations of the finished spans of `kind`, and the gaps between consecutive ones on each node,
+/// in nanoseconds.
 fn stays(trace: &Trace, kind: SpanKind) -> (Vec<f64>, Vec<f64>) {
     let all = spans(trace, kind);
     let length = |from: TrueTime, to: TrueTime| to.since(from).0 as f64;
@@ -123,7 +124,8 @@ fn pauses_come_and_last_as_the_dials_say() {
     let mut engine = many(faults_with(&["pauses"], &dials), Duration::secs(80));
     finish(&mut engine);
     let (paused, running) = stays(engine.trace(), SpanKind::Pause);
-    // The horizon cuts long stays off more often than short ones: 5 deviations leave room for that here.
+    // The end of the run cuts off long spans more often than short ones. The tolerance of five standard
+    // errors absorbs that bias.
     assert_mean(&paused, 2.5e8, 2.5e8, "length of a pause");
     assert_mean(&running, 1e9, 1e9, "time between pauses");
     let fixed = [dials[0], dials[1], ("pauses.shape", 0), ("pauses.nodes", 300_000)];
@@ -179,7 +181,7 @@ fn some_crashes_are_for_good() {
     let mut engine = many(faults_with(&["crashes"], &dials), Duration::secs(200));
     finish(&mut engine);
     let down = NodeId::first(MANY).filter(|&node| engine.status(node) == NodeStatus::Down).count();
-    // After 200 s nearly everyone who crashes at all is gone.
+    // After 200 s, nearly every node that can crash is permanently down.
     assert_share(down, MANY, 0.5, "nodes that are gone");
     let outages = spans(engine.trace(), SpanKind::Outage);
     let lasting = outages.iter().filter(|span| span.to.is_none()).count();
@@ -213,7 +215,8 @@ fn a_crash_that_was_to_come_is_called_off_with_the_hazard() {
     let dials = [("crashes.every", MILLISECOND), ("crashes.torn", 1_000_000)];
     let mut engine = many(faults_with(&["crashes"], &dials), Duration::secs(2));
     let script = Act::Assume { fault: "crashes".into(), held: true };
-    // The beacon's only tick comes at the end; until then nobody takes a turn, and the crashes wait.
+    // The beacon's only tick is at the end. No node takes a turn before then, so the mid-turn crashes stay
+    // pending.
     let mut setup = (**engine.setup()).clone();
     setup.script.act(Duration::secs(1), script);
     engine = Engine::new(Arc::new(setup));

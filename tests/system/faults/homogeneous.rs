@@ -1,4 +1,4 @@
-//! What `homogeneous` lets in: kinds of lines, of processors and of codecs, and messages that go in parts.
+//! Tests the `homogeneous` fault: mixed links, processors and codecs, and message fragmentation.
 
 use std::sync::Arc;
 
@@ -13,7 +13,8 @@ use crate::players::{A, B, CALM, assert_share, beacon, faults_with, finish, goss
 
 const SECOND: i64 = 1_000_000_000;
 
-/// All lines narrow, a byte takes a microsecond, parts of at most 100 bytes, and processors that take no time.
+/// Dial values for fragmentation tests: all links narrow, 1 µs per byte, fragments of at most 100 bytes, and
+/// no processing delay.
 const PARTS: [(&str, i64); 8] = [
     ("homogeneous.narrow", 1_000_000),
     ("homogeneous.narrow-capacity", 8_000_000),
@@ -25,7 +26,7 @@ const PARTS: [(&str, i64); 8] = [
     ("homogeneous.codecs", 0),
 ];
 
-/// One message whose payload has so many bytes, over a chain of so many lines.
+/// Returns a setup that sends one message of `bytes` payload bytes over a chain of `hops` links.
 fn one(bytes: u64, hops: usize, broken: &[&str], dials: &[(&str, i64)]) -> Setup {
     several(1, bytes, hops, broken, dials)
 }
@@ -44,7 +45,7 @@ fn count(engine: &Engine, effect: &str) -> usize {
     engine.trace().fates().filter(|entry| entry.effect == effect).count()
 }
 
-/// When a message arrived, in microseconds.
+/// Returns the arrival time of `message` in microseconds, or `None` if it has not arrived.
 fn arrived(engine: &Engine, message: MessageId) -> Option<u64> {
     engine.trace().first_arrival(message).map(|event| engine.trace().at(event).0 / 1_000)
 }
@@ -58,8 +59,8 @@ fn a_long_message_goes_in_parts_and_arrives_with_the_last_of_them() {
     assert_eq!((arrived(&engine, FIRST), engine.trace().arrivals(FIRST).len()), (Some(287), 1));
     assert_eq!(count(&engine, "fragment"), 2, "two more than the one that was there");
     assert_eq!(count(&engine, "joined"), 2);
-    // Over two lines: the first part is passed on while the others are on the first line. 113, 225 and 287 at the
-    // relay; 225, 337 and, since the second line is free at 337 only, 399 at the other end, and a microsecond.
+    // Over two links the fragments are pipelined. They reach the relay at 113, 225 and 287 µs, and finish on
+    // the second link at 225, 337 and 399 (the last waits until 337). The hop adds 1 µs.
     assert_eq!(arrived(&run(one(250, 2, &[], &[])), FIRST), Some(400));
     assert_eq!(arrived(&run(one(100, 1, &[], &[])), FIRST), Some(113), "what fits is not split");
 }
@@ -88,7 +89,7 @@ fn parts_that_are_doubled_and_overtaken_make_one_message() {
     assert!(count(&engine, "held back") > 1_000 && count(&engine, "copy") > 1_000);
     for message in trace.message_ids() {
         let arrivals = trace.arrivals(message);
-        // Doubled parts alone could make a second whole only if every part was doubled.
+        // The message can only arrive twice if every fragment was duplicated.
         assert!(!arrivals.is_empty(), "{message}");
         assert_eq!(trace.received_payload(arrivals[0]), Some(trace.payload(message)));
     }
@@ -125,7 +126,7 @@ fn a_garbled_part_is_turned_away_or_spoils_its_own_bytes_alone() {
 fn a_part_that_is_too_long_for_the_next_line_is_split_again() {
     let dials = [("homogeneous.narrow", 0), ("homogeneous.wide-mtu", 500 + FRAME_BYTES as i64)];
     let mut setup = one(1_000, 2, &[], &dials);
-    // From the ground to a satellite a line is narrow.
+    // A link from the ground to a satellite is always narrow.
     setup.nodes[2].role = Role::Satellite;
     let engine = run(setup);
     let trace = engine.trace();
@@ -140,7 +141,7 @@ fn a_part_that_is_too_long_for_the_next_line_is_split_again() {
 
 #[test]
 fn a_message_of_too_many_parts_is_refused() {
-    // Parts of 20 bytes, at most 2,000 of them.
+    // Fragments hold 20 bytes, and the limit is 2,000 fragments.
     let narrow = [("homogeneous.narrow-mtu", 20 + FRAME_BYTES as i64)];
     assert!(arrived(&run(one(40_000, 1, &[], &narrow)), FIRST).is_some());
     let engine = run(one(40_001, 1, &[], &narrow));
@@ -152,7 +153,7 @@ fn a_message_of_too_many_parts_is_refused() {
 #[test]
 fn parts_at_a_node_that_crashes_are_gone() {
     let mut setup = several(3, 250, 1, &[], &[]);
-    // The second of three parts of the first message has come by then.
+    // By then, two of the first message's three fragments have arrived.
     setup.script.act(Duration::micros(250), Act::Crash(B));
     setup.script.act(Duration::millis(20), Act::Restart(B));
     let engine = run(setup);
@@ -197,16 +198,16 @@ fn a_narrow_line_takes_its_time() {
     let trace = engine.trace();
     let frame = (trace.payload(FIRST).len() + FRAME_BYTES) as u64;
     let sent = trace.at(trace.sent(FIRST).expect("a beat")).0;
-    // The fibre: bits at 10 Gbit/s, in nanoseconds, rounded up.
+    // The fibre's transmission time at 10 Gbit/s, rounded up to nanoseconds.
     let fibre = (frame * 8).div_ceil(10) + 1_000;
     let narrow = (frame * 8 * SECOND as u64).div_ceil(9_600) + 600_000_000 + 1_000;
-    // The beacon's timer takes a fast processor 50 µs, and the satellite 5 ms for what it takes in.
+    // The fast sender takes 50 µs to handle its timer, and the satellite 5 ms to handle the message.
     let took = trace.at(trace.first_arrival(FIRST).expect("it arrives")).0 - sent;
     assert_eq!(took, fibre + narrow + 5_000_000);
     assert_eq!(sent, 2_000_000_000 + 50_000);
 }
 
-/// Gossips of two versions.
+/// Returns a gossip setup in which each node uses one of two codecs at random.
 fn versions(readers: i64) -> Setup {
     let dials = [
         ("homogeneous.codecs", 500_000),
@@ -260,7 +261,7 @@ fn held_again_all_write_as_they_did_before() {
     let trace = engine.trace();
     let later: Vec<MessageId> = trace.message_ids().skip(before).collect();
     assert!(later.len() > 100 && later.iter().all(|&message| trace.codec(message) == Codec::Compact));
-    // What was written in JSON and was still under way is read as it was written.
+    // JSON messages that were still in flight are decoded as JSON.
     assert!(
         trace
             .fates()
