@@ -141,7 +141,7 @@ pub fn ending_faults(survey: &mut Survey, game: &Game, cure: &Cure, (id, case): 
 }
 
 #[test]
-fn every_win_attack_and_victory_is_whole_and_no_arrow_or_label_misleads() {
+fn final_pictures_are_complete_and_free_of_layout_flaws() {
     let (mut survey, mut found) = (Survey::new("#step ending", 1), Vec::new());
     for (id, spec) in puzzles() {
         let win = won(&spec);
@@ -175,7 +175,7 @@ fn every_win_attack_and_victory_is_whole_and_no_arrow_or_label_misleads() {
 }
 
 #[test]
-fn a_waiting_message_is_drawn_if_its_arrival_would_have_avoided_the_harm() {
+fn undelivered_message_is_drawn_if_it_would_have_prevented_the_failure() {
     let expected: [(&str, &[&str]); 6] = [
         ("seventh-world", &["Ping to S4", "Ping to S4"]),
         ("twice", &["Done to Ann"]),
@@ -194,7 +194,7 @@ fn a_waiting_message_is_drawn_if_its_arrival_would_have_avoided_the_harm() {
 }
 
 #[test]
-fn an_overtaking_arrow_crosses_and_the_poster_has_goal_and_harm() {
+fn reordered_arrows_cross_and_the_poster_hides_the_solution() {
     let game = won(&puzzle("oven"));
     let history = game.shown().view.picture(ROOMS[0].0, ROOMS[0].1).history;
     let tail = |arrow: &Figure| match &arrow.shapes[0].0 {
@@ -209,7 +209,7 @@ fn an_overtaking_arrow_crosses_and_the_poster_has_goal_and_harm() {
 }
 
 #[test]
-fn the_paths_puzzles_and_the_duels_draw_their_harm() {
+fn path_puzzles_and_duels_illustrate_their_failure() {
     for (id, spec) in puzzles() {
         let is_on_path =
             include_str!("../../src/app/next.txt").lines().any(|it| it == format!("puzzle {id}"));
@@ -221,7 +221,7 @@ fn the_paths_puzzles_and_the_duels_draw_their_harm() {
 }
 
 #[test]
-fn the_state_that_explains_a_harm_is_a_band_that_ends_at_the_guilty_move() {
+fn state_band_ends_at_the_move_that_caused_the_failure() {
     let cases = [
         ("twice", 4, "Bank", "keys: a"),
         ("vote", 3, "Lyra", "vote for Vega"),
@@ -240,7 +240,7 @@ fn the_state_that_explains_a_harm_is_a_band_that_ends_at_the_guilty_move() {
 }
 
 #[test]
-fn a_patch_is_seen_to_work_before_the_withheld_message_arrives() {
+fn patch_replay_shows_recovery_before_the_delayed_message_arrives() {
     let mut game = Game::new(&puzzle("commit"));
     game.resume("d1.0.0-d1.2.0-d0.1.0-d2.1.0-d1.0.1-t2/cure-3").expect("a patch");
     let senders = game.board().columns()[6..].iter().filter_map(|it| Some(it.made.message()?.from.0));
@@ -252,7 +252,7 @@ fn a_patch_is_seen_to_work_before_the_withheld_message_arrives() {
 }
 
 #[test]
-fn only_the_cause_has_a_ring_and_code_is_shown_as_words() {
+fn only_the_cause_is_circled_and_cards_use_plain_words() {
     let mut chat = Game::new(&puzzle("chat"));
     chat.resume("d0.1.0-d1.2.0-d0.2.0-d1.0.0").expect("moves");
     let history = chat.shown().view.picture(ROOMS[0].0, ROOMS[0].1).history;

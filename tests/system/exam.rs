@@ -24,7 +24,7 @@ fn exam(fragment: &str) -> Result<Exam, String> {
 /// Never change these cases, because users have saved the URLs. Each problem's own URL in turn determines its
 /// figure.
 #[test]
-fn an_address_keeps_its_problems() {
+fn exam_urls_map_to_pinned_problems() {
     let pinned = [
         (
             "7",
@@ -45,7 +45,7 @@ fn an_address_keeps_its_problems() {
 }
 
 #[test]
-fn a_bad_address_names_its_bad_part() {
+fn invalid_exam_url_error_names_the_invalid_segment() {
     for (path, says) in [
         ("seven", "“seven” is no seed"),
         ("-1/cut", "“-1” is no seed"),
@@ -61,7 +61,7 @@ fn a_bad_address_names_its_bad_part() {
 }
 
 #[test]
-fn a_teachers_lesson_keeps_its_step_named_exam() {
+fn exam_route_does_not_shadow_a_custom_lesson_step() {
     let parse = |fragment| Route::parse(fragment, &|name| (name == "practice").then_some("practice"));
     for fragment in ["#practice/exam", "#practice/exam/show"] {
         assert_eq!(parse(fragment).lesson_id(), Some("practice"));
@@ -70,7 +70,7 @@ fn a_teachers_lesson_keeps_its_step_named_exam() {
 }
 
 #[test]
-fn every_kind_is_stored_and_marked() {
+fn answers_of_every_problem_kind_are_stored_and_graded() {
     let exam = Exam { kinds: Kind::KNOWN.to_vec(), ..Exam::parse("7").unwrap() };
     let mut sitting = Sitting::read("", &exam);
     for (place, address) in exam.addresses().enumerate() {
@@ -85,7 +85,7 @@ fn every_kind_is_stored_and_marked() {
 }
 
 #[test]
-fn a_marked_sitting_explains_its_mistake_and_takes_no_answer() {
+fn graded_exam_explains_mistakes_and_is_read_only() {
     let exam = Exam::parse("7/small/lamport,cut").unwrap();
     let problem = exam.addresses().next().unwrap().problem();
     let stored = |first: u8| format!("marked {first}{} ?", ",_".repeat(problem.run.events.len() - 1));
@@ -136,7 +136,7 @@ fn a_saved_exam_keeps_its_problems() {
 }
 
 #[test]
-fn the_endings_questions_have_one_order_on_a_variants_sheet_and_key() {
+fn shuffled_choices_match_between_exam_sheet_and_answer_key() {
     let text = SAVED.replace("vector: 12\nconstruct: 3\n", "questions: 2\nrules: omitted\n");
     let exam = RoomExam::read(&text).unwrap();
     assert_eq!((exam.tasks(), exam.points(), exam.omits_rules, exam.write()), (5, 10, true, text));
@@ -174,7 +174,7 @@ fn a_damaged_exam_is_refused() {
 }
 
 #[test]
-fn a_printed_key_names_every_right_read_and_pair() {
+fn printed_answer_key_lists_all_accepted_answers() {
     let overtaken = "P [a] -> Q as one\nP [b] -> Q\nP [c] -> Q\nQ receives one";
     for (kind, source, wanted) in [
         (Kind::History, "A: W(x)1 R(y)0\nB: W(y)1 R(x)0 R(y)1", ": A’s R(y)0; B’s R(x)0."),

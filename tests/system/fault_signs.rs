@@ -31,7 +31,7 @@ fn signs(drawing: &Drawing, kind: &str) -> usize {
 }
 
 #[test]
-fn the_lab_opens_on_a_whole_run_unless_the_learner_has_one() {
+fn lab_opens_a_completed_demo_run_unless_the_learner_has_a_run() {
     let mut fresh = Model::new(scenes::OPENING);
     fill_lab(&mut fresh);
     fresh.begin_lesson(crate::course::lesson(fresh.lesson_id()), None);
@@ -53,7 +53,7 @@ fn the_lab_opens_on_a_whole_run_unless_the_learner_has_one() {
 }
 
 #[test]
-fn each_fallacy_shows_something_that_no_other_does() {
+fn each_fallacy_has_a_unique_visual_indicator() {
     let look = |model: &Model| -> BTreeSet<String> {
         let drawing = stage(model).draw();
         let kinds =
@@ -83,7 +83,7 @@ fn each_fallacy_shows_something_that_no_other_does() {
 }
 
 #[test]
-fn a_sign_stands_for_each_message_that_its_fault_struck() {
+fn one_fault_icon_is_drawn_per_affected_message() {
     for (id, kind, effect) in [
         ("topology", "moved", "stale address"),
         ("administrator", "rule", "filtered"),
@@ -115,7 +115,7 @@ fn the_bill_is_the_price_of_the_bytes_and_frames_that_a_node_sent() {
 }
 
 #[test]
-fn the_queue_of_a_narrow_link_gives_way_to_the_next_switch() {
+fn queue_view_closes_when_any_switch_changes() {
     let mut model = lab_without(&["bandwidth"]);
     assert_eq!(model.instrument().map(|spec| spec.kind), Some(InstrumentKind::Queue));
     model.update(Msg::Assume("bandwidth".to_owned(), true));
@@ -124,7 +124,7 @@ fn the_queue_of_a_narrow_link_gives_way_to_the_next_switch() {
 }
 
 #[test]
-fn the_scenes_go_by_the_terms_and_the_order_of_the_course() {
+fn scene_menu_uses_the_names_and_order_of_the_syllabus() {
     let options = screen::header(&lab_without(&[])).scenes.options;
     let own: Vec<_> = options.iter().filter(|(id, _)| syllabus::find(id).is_some()).cloned().collect();
     let course = syllabus::topics().filter(|topic| scenes::find(topic.id).is_some());

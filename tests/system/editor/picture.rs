@@ -9,7 +9,7 @@ use super::Dice;
 use crate::players::flaws::{Rules, Survey, extent};
 
 #[test]
-fn stamps_overlap_nothing_and_a_tap_finds_each_event() {
+fn timestamps_never_overlap_and_every_event_is_tappable() {
     let mut survey = Survey::new("#draw stamps", 9);
     for seed in 0..120 {
         let mut dice = Dice::new(seed);
@@ -68,7 +68,7 @@ fn a_message_to_a_lane_that_is_down_ends_at_its_dotted_line() {
 }
 
 #[test]
-fn on_a_phone_a_crash_moves_no_event() {
+fn adding_a_crash_does_not_shift_events_on_a_phone() {
     let last = |source: &str| {
         Editor::new(source, Stamps::Vector).diagram().lay_out(&Viewport::new(376.0, 600.0)).dot(2)
     };
@@ -103,7 +103,7 @@ fn an_arrow_bends_around_an_event_on_a_lane_between_its_ends() {
 }
 
 #[test]
-fn in_an_exam_a_selected_event_has_no_cones_and_no_relations() {
+fn exam_mode_hides_causal_hints_for_the_selected_event() {
     let source = "P [a] -> Q [b]\nQ [c]";
     for (mut editor, has_aids) in
         [(Editor::new(source, Stamps::None), true), (Editor::unaided(source), false)]
@@ -154,7 +154,7 @@ fn bounds(figure: &Figure) -> Rect {
 const WORDS: [&str; 5] = ["stamp", "label", "chip", "callout", "lane-name"];
 
 #[test]
-fn no_stamp_label_or_handle_covers_an_arrowhead_or_a_label_and_a_file_has_the_same_layout() {
+fn dense_figures_have_no_overlaps_and_export_with_the_same_layout() {
     let (mut survey, mut distances) = (Survey::new("#draw", 5), Vec::new());
     for (seed, stamps) in (0..60).flat_map(|seed| [(seed, Stamps::Lamport), (seed, Stamps::Vector)]) {
         let editor = crowded(&mut Dice::new(seed), stamps);
@@ -235,7 +235,7 @@ fn a_concurrent_event_is_dashed_and_clear_of_both_cones() {
 }
 
 #[test]
-fn on_a_phone_no_stamp_hides_an_arrow_on_screen_or_in_a_file() {
+fn timestamps_never_hide_arrows_at_phone_size() {
     let (mut faint, mut all) = (0, 0);
     for (seed, stamps) in (0..100).flat_map(|seed| [(seed, Stamps::Lamport), (seed, Stamps::Vector)]) {
         let editor = crowded(&mut Dice::new(seed), stamps);

@@ -60,7 +60,7 @@ fn impossible_edits_are_refused() {
 }
 
 #[test]
-fn every_statement_of_the_guide_means_the_same_once_it_is_respelt() {
+fn rewriting_statements_preserves_the_meaning_of_every_guide_figure() {
     for source in guide() {
         let mut renamed = document(source);
         let mut expected = Lettered::of_trace(&renamed.figure().trace);
@@ -73,7 +73,7 @@ fn every_statement_of_the_guide_means_the_same_once_it_is_respelt() {
 }
 
 #[test]
-fn a_run_is_read_back_from_its_source() {
+fn run_round_trips_through_figure_source() {
     let run =
         to_run("lanes P, \"Q 1\", R\nP -> \"Q 1\", R +3: a & R [a]\nwait 2\nR -> P\ncut C: R 2").unwrap();
     assert_eq!((run.events.len(), run.messages.len(), &run.cuts[0].counts[..]), (6, 3, &[0, 0, 2][..]));

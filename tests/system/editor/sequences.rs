@@ -34,7 +34,7 @@ fn translation(text: &str) -> String {
 }
 
 #[test]
-fn every_arrow_goes_its_way() {
+fn every_arrow_style_converts_with_the_right_direction() {
     let meanings = ["A -> B: m", "B -> A: m", "A -x B: m", "B -x A: m", "A -> B +2: m | B -> A: m"];
     let of_mermaid = [
         r"-> --> ->> -->> -) --) ->>+ -->>- -|\ --// ()->>()",
@@ -118,7 +118,7 @@ const PLANTUML: [(&str, &str); 11] = [
 ];
 
 #[test]
-fn statements_mean_what_they_mean_in_their_language() {
+fn mermaid_and_plantuml_statements_convert_to_equivalent_figures() {
     for (body, meant) in MERMAID {
         assert_eq!(translation(&mermaid(body)), meant, "{body}");
     }
@@ -128,7 +128,7 @@ fn statements_mean_what_they_mean_in_their_language() {
 }
 
 #[test]
-fn one_run_is_drawn_and_the_remarks_say_which() {
+fn control_flow_blocks_yield_one_path_with_explanatory_warnings() {
     let text = mermaid(
         "loop twice\nA->>+B: ask\nalt yes\nB->>A: yes\nelse no\nloop unseen\nB->>A: no\nend\nend\nend\n\
          break on failure\nA->>B: stop\nend\nopt later\nrect red\nA-xB: bye\nend\nend\nNote over A,B: over",
@@ -158,7 +158,7 @@ fn relation(text: &str, labels: [&str; 2]) -> Relation {
 }
 
 #[test]
-fn parallel_branches_do_not_cause_each_other() {
+fn parallel_branches_are_concurrent() {
     let calls = mermaid("par\nC->>A: a\nA->>C: ra\nand\nC->>B: b\nB->>C: rb\nend\nC->>C: done");
     assert_eq!(relation(&calls, ["ra", "rb"]), Relation::Concurrent);
     assert_eq!(relation(&calls, ["rb", "done"]), Relation::Before);
@@ -170,7 +170,7 @@ fn parallel_branches_do_not_cause_each_other() {
 }
 
 #[test]
-fn a_diagram_is_found_however_it_is_wrapped_and_is_never_a_log() {
+fn embedded_diagrams_are_detected_and_never_imported_as_logs() {
     let body = "Shop->>Depot: Send parcel\nactivate Depot\nDepot->>Van: Deliver parcel [1,1,0]";
     let (of_mermaid, of_plantuml) = (mermaid(body), plantuml(body));
     for text in [
@@ -203,7 +203,7 @@ fn a_diagram_is_found_however_it_is_wrapped_and_is_never_a_log() {
 }
 
 #[test]
-fn mistakes_and_other_kinds_are_refused_by_their_line() {
+fn syntax_errors_and_other_diagram_types_are_rejected_with_a_line_number() {
     let crowd = Vec::from_iter((0..65).map(|nth| format!("participant p{nth}"))).join("\n");
     for (text, line, says) in [
         (mermaid("A->>B: x\nA=>B: y"), 3, "`A->>B: text`"),
@@ -227,7 +227,7 @@ fn mistakes_and_other_kinds_are_refused_by_their_line() {
 }
 
 #[test]
-fn a_figure_is_never_translated() {
+fn native_figure_notation_is_not_converted() {
     let framed =
         ["@startuml\na -> a: x & b -> a +2: y\n@enduml", "a->>+b: x; y", "note -> loop: x\nloop crashes"];
     for source in super::guide().into_iter().chain(framed) {
@@ -241,7 +241,7 @@ fn a_figure_is_never_translated() {
 }
 
 #[test]
-fn a_mutilated_diagram_is_drawn_or_refused_at_one_of_its_lines() {
+fn mutated_diagram_parses_or_reports_a_valid_line_number() {
     let mut dice = Dice::new(1);
     let signs = Vec::from_iter("\n\"“;:#&<>-[]{}()\\'!x é\u{1b}".chars());
     let texts =
@@ -263,7 +263,7 @@ fn a_mutilated_diagram_is_drawn_or_refused_at_one_of_its_lines() {
 }
 
 #[test]
-fn the_editor_keeps_a_diagram_until_its_figure_is_edited() {
+fn editor_keeps_mermaid_source_until_the_first_graphical_edit() {
     let notes = "```mermaid\nsequenceDiagram\nA->>B: one\n```\n```mermaid\nsequenceDiagram\nloop\nC->>D: two\nend\n```\n";
     let mut editor = Editor::with_diagrams(notes, Stamps::Lamport);
     editor.choose_diagram(1);
@@ -280,7 +280,7 @@ fn the_editor_keeps_a_diagram_until_its_figure_is_edited() {
 }
 
 #[test]
-fn a_history_is_found_in_a_figures_source() {
+fn textbook_history_is_detected_in_figure_source() {
     let source = "# view: vector\nlanes P, Q, R\nA: W(x)a W(x)b\nB: R(x)b from 1 to 2";
     assert_eq!(textbook::in_source(source).as_deref(), Some("\n\nA: W(x)a W(x)b\nB: R(x)b from 1 to 2"));
     for source in super::guide().into_iter().chain(["a: write(x)", "a: W(x)1\nb: waits"]) {

@@ -42,7 +42,7 @@ fn refused(engine: &Engine, effect: &str) -> Vec<bool> {
 }
 
 #[test]
-fn calm_dials_do_nothing_and_what_stays_at_home_is_left_alone() {
+fn neutral_dials_and_traffic_within_one_agency_cause_no_effects() {
     assert_eq!(run(border(500, &[])).trace().fates().count(), 0);
     let mut setup = border(500, &[("administrator.rate", 1), ("administrator.filter", 1_000_000)]);
     assert!(refused(&run(setup.clone()), "filtered").into_iter().all(|refused| refused));
@@ -51,7 +51,7 @@ fn calm_dials_do_nothing_and_what_stays_at_home_is_left_alone() {
 }
 
 #[test]
-fn a_border_takes_as_many_as_its_bucket_has_tokens() {
+fn border_rate_limit_behaves_as_a_token_bucket() {
     let engine = run(border(3_000, &[("administrator.rate", 200), ("administrator.burst", 30)]));
     // Model the bucket with the generic cell rate algorithm: one message is due every 5 ms, and may be up to
     // 29 intervals early.
@@ -68,7 +68,7 @@ fn a_border_takes_as_many_as_its_bucket_has_tokens() {
 }
 
 #[test]
-fn each_further_agency_takes_its_share_of_what_the_one_before_it_takes() {
+fn rate_limit_shrinks_by_a_fixed_factor_for_each_agency() {
     let dials =
         [("administrator.rate", 240), ("administrator.burst", 5), ("administrator.stricter", 250_000)];
     let taken = |from: u16, to: u16| {
@@ -94,7 +94,7 @@ fn each_further_agency_takes_its_share_of_what_the_one_before_it_takes() {
 }
 
 #[test]
-fn a_filter_knows_kinds_and_not_messages() {
+fn filter_blocks_all_or_none_of_a_message_kind() {
     let mut engine = Engine::new(Arc::new(border(20, &[("administrator.filter", 300_000)])));
     let mut filtered = 0;
     for seed in 0..600 {
@@ -108,7 +108,7 @@ fn a_filter_knows_kinds_and_not_messages() {
 }
 
 #[test]
-fn each_agency_closes_its_border_in_windows_of_its_own() {
+fn each_agency_has_its_own_maintenance_windows() {
     let dials = [("administrator.window", SECOND), ("administrator.maintenance", 150 * MILLISECOND)];
     let mut setup = beacon(Topology::mesh(6, Duration::millis(1)), Duration::millis(10), 350, only(&dials));
     setup.topology.agencies = Agencies::new(&["one", "two", "three"], 6, |node| node.index() / 2);
@@ -136,7 +136,7 @@ fn each_agency_closes_its_border_in_windows_of_its_own() {
 }
 
 #[test]
-fn agencies_go_by_times_of_their_own_and_go_right_again() {
+fn agency_clock_offsets_reset_when_the_fault_is_disabled() {
     let mut setup = border(2_000, &[("administrator.gap", 18 * SECOND)]);
     setup.script.act(Duration::millis(1_000), Act::Assume { fault: "administrator".into(), held: true });
     let mut engine = Engine::new(Arc::new(setup));
@@ -202,7 +202,7 @@ impl Program for Clerk {
 }
 
 #[test]
-fn a_rollout_takes_hold_agency_by_agency_and_outlives_a_crash() {
+fn rollout_proceeds_by_agency_and_survives_a_crash() {
     let dials = [("administrator.rollout", 250 * MILLISECOND), ("administrator.lag", 400 * MILLISECOND)];
     let setup = beacon(Topology::mesh(4, Duration::millis(1)), Duration::millis(100), 14, only(&dials));
     let mut setup = Setup { spawn: Arc::new(|_| Box::new(Clerk)), ..setup };
@@ -228,7 +228,7 @@ fn a_rollout_takes_hold_agency_by_agency_and_outlives_a_crash() {
 }
 
 #[test]
-fn hands_reach_the_nodes_of_their_own_agency_alone() {
+fn user_can_only_act_on_nodes_of_their_own_agency() {
     let mut setup = border(50, &[]);
     setup.script.act(Duration::millis(5), Act::Pause(B)).act(Duration::millis(9), Act::Resume(B));
     let mut engine = Engine::new(Arc::new(setup.clone()));

@@ -58,7 +58,7 @@ const THREE: [(Class, &str, u64); 3] =
     [(Class::Background, "a", 100), (Class::Ordinary, "b", 300), (Class::Urgent, "c", 50)];
 
 #[test]
-fn frames_go_one_after_the_other_on_each_link() {
+fn each_link_transmits_one_frame_at_a_time() {
     let one = run(burst(&THREE, 1, &[CAPACITY, ROOMY]));
     // Each hop takes one microsecond in addition to the transmission time.
     assert_eq!(arrivals(&one), named(&[("a", 101), ("b", 401), ("c", 451)]));
@@ -69,13 +69,13 @@ fn frames_go_one_after_the_other_on_each_link() {
 }
 
 #[test]
-fn priority_lets_pass_what_matters_but_interrupts_nobody() {
+fn priority_queueing_reorders_frames_without_preemption() {
     let engine = run(burst(&THREE, 1, &[CAPACITY, ROOMY, ("bandwidth.discipline", 1)]));
     assert_eq!(arrivals(&engine), named(&[("a", 101), ("c", 151), ("b", 451)]));
 }
 
 #[test]
-fn a_megabyte_of_debug_output_starves_the_mission_unless_the_mission_goes_first() {
+fn background_flood_starves_urgent_traffic_unless_it_has_priority() {
     let flood = |dials: &[(&str, i64)]| {
         let mut first = vec![(Class::Background, "debug", 1_000); 1_000];
         first.push((Class::Urgent, "command", 100));
@@ -142,7 +142,7 @@ fn a_finite_queue_agrees_with_a_naive_one_to_the_nanosecond() {
 }
 
 #[test]
-fn the_gauge_shows_what_waits_and_the_trace_tells_it_afterwards() {
+fn queue_gauge_matches_the_queued_bytes_and_the_trace() {
     let dials = [CAPACITY, ("bandwidth.queue", 1_500)];
     let setup = poisson(Duration::micros(210), Lengths::Exponential(200), Duration::millis(100), 3, &dials);
     let mut engine = Engine::new(Arc::new(setup));
@@ -178,7 +178,7 @@ fn the_gauge_shows_what_waits_and_the_trace_tells_it_afterwards() {
 }
 
 #[test]
-fn a_dial_that_is_turned_and_a_hand_that_takes_a_frame_leave_the_line_working() {
+fn link_keeps_working_after_a_capacity_change_and_a_manual_drop() {
     let mut engine = Engine::new(Arc::new(burst(&THREE, 1, &[CAPACITY, ROOMY])));
     let second = engine.in_flight()[1].name;
     engine.act(&Act::Drop(second)).expect("it waits");
@@ -189,7 +189,7 @@ fn a_dial_that_is_turned_and_a_hand_that_takes_a_frame_leave_the_line_working() 
 }
 
 #[test]
-fn a_run_with_full_queues_can_be_wound_back_and_forth() {
+fn seeking_restores_queue_state() {
     let setup = || {
         let dials = [CAPACITY, ("bandwidth.queue", 1_500), ("bandwidth.discipline", 1)];
         Arc::new(poisson(Duration::micros(210), Lengths::Exponential(200), Duration::millis(40), 5, &dials))

@@ -27,7 +27,7 @@ fn assert_fills(values: &[f64], most: f64, what: &str) {
 }
 
 #[test]
-fn clocks_start_off_and_drift_within_their_bounds() {
+fn clock_offset_and_drift_are_uniform_within_their_bounds() {
     let dials = [("clocks.offset", 2 * SECOND), ("clocks.drift", 100), ("clocks.sync", 0)];
     let mut engine = many(faults_with(&["clocks"], &dials), Duration::secs(100));
     let nodes = || NodeId::first(MANY);
@@ -81,7 +81,7 @@ fn a_time_service_steps_large_errors_and_slews_small_ones() {
 }
 
 #[test]
-fn clocks_go_right_again_when_the_assumption_is_held_and_a_dial_is_live() {
+fn clocks_follow_dial_changes_and_reset_when_the_fault_is_disabled() {
     let dials = [("clocks.offset", SECOND), ("clocks.sync", SECOND), ("clocks.method", 2)];
     let mut engine = many(faults_with(&["clocks"], &dials), Duration::secs(60));
     let before = engine.clock(B).ahead_ns(engine.now());
@@ -119,7 +119,7 @@ fn stays(trace: &Trace, kind: SpanKind) -> (Vec<f64>, Vec<f64>) {
 }
 
 #[test]
-fn pauses_come_and_last_as_the_dials_say() {
+fn pause_frequency_and_duration_match_the_dials() {
     let dials = [("pauses.every", SECOND), ("pauses.length", 250 * MILLISECOND)];
     let mut engine = many(faults_with(&["pauses"], &dials), Duration::secs(80));
     finish(&mut engine);
@@ -139,7 +139,7 @@ fn pauses_come_and_last_as_the_dials_say() {
 }
 
 #[test]
-fn what_reaches_a_paused_process_comes_at_once_when_it_goes_on() {
+fn messages_to_a_paused_process_are_delivered_on_resume() {
     let dials = [("pauses.every", SECOND), ("pauses.length", 200 * MILLISECOND), ("pauses.shape", 0)];
     let faults = faults_with(&["pauses"], &dials);
     let engine = run(beacon(Topology::mesh(2, Duration::millis(1)), Duration::millis(10), 3_000, faults));
@@ -156,7 +156,7 @@ fn what_reaches_a_paused_process_comes_at_once_when_it_goes_on() {
 }
 
 #[test]
-fn crashes_come_and_last_as_the_dials_say_and_the_disk_stays() {
+fn crash_timing_matches_the_dials_and_disk_state_survives() {
     let dials = [("crashes.every", SECOND), ("crashes.down", 250 * MILLISECOND)];
     let mut engine = many(faults_with(&["crashes"], &dials), Duration::secs(80));
     finish(&mut engine);
@@ -176,7 +176,7 @@ fn crashes_come_and_last_as_the_dials_say_and_the_disk_stays() {
 }
 
 #[test]
-fn some_crashes_are_for_good() {
+fn configured_fraction_of_crashes_is_permanent() {
     let dials = [("crashes.every", SECOND), ("crashes.for-good", 300_000), ("crashes.nodes", 500_000)];
     let mut engine = many(faults_with(&["crashes"], &dials), Duration::secs(200));
     finish(&mut engine);
@@ -190,7 +190,7 @@ fn some_crashes_are_for_good() {
 }
 
 #[test]
-fn a_torn_turn_breaks_off_between_two_commands() {
+fn torn_crash_interrupts_a_turn_between_two_commands() {
     let dials = [("crashes.every", 50 * MILLISECOND), ("crashes.torn", 1_000_000)];
     let setup = gossip(
         Topology::mesh(4, Duration::millis(1)),
@@ -211,7 +211,7 @@ fn a_torn_turn_breaks_off_between_two_commands() {
 }
 
 #[test]
-fn a_crash_that_was_to_come_is_called_off_with_the_hazard() {
+fn disabling_the_fault_cancels_pending_crashes() {
     let dials = [("crashes.every", MILLISECOND), ("crashes.torn", 1_000_000)];
     let mut engine = many(faults_with(&["crashes"], &dials), Duration::secs(2));
     let script = Act::Assume { fault: "crashes".into(), held: true };

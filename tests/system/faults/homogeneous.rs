@@ -53,7 +53,7 @@ fn arrived(engine: &Engine, message: MessageId) -> Option<u64> {
 const FIRST: MessageId = MessageId(0);
 
 #[test]
-fn a_long_message_goes_in_parts_and_arrives_with_the_last_of_them() {
+fn long_message_is_fragmented_and_arrives_with_its_last_fragment() {
     let engine = run(one(250, 1, &[], &[]));
     // Frames of 112, 112 and 62 bytes, one after the other.
     assert_eq!((arrived(&engine, FIRST), engine.trace().arrivals(FIRST).len()), (Some(287), 1));
@@ -66,7 +66,7 @@ fn a_long_message_goes_in_parts_and_arrives_with_the_last_of_them() {
 }
 
 #[test]
-fn one_lost_part_loses_the_message() {
+fn one_lost_fragment_loses_the_message() {
     for (bytes, parts) in [(100, 1), (300, 3), (1_000, 10)] {
         let loss = 30_000;
         let engine = run(several(500, bytes, 1, &["reliable"], &[("reliable.loss", loss)]));
@@ -81,7 +81,7 @@ fn one_lost_part_loses_the_message() {
 }
 
 #[test]
-fn parts_that_are_doubled_and_overtaken_make_one_message() {
+fn duplicated_and_reordered_fragments_are_reassembled() {
     let dials =
         [("reliable.duplicate", 400_000), ("reliable.reorder", 400_000), ("reliable.lag", 50_000_000)];
     let engine = run(several(200, 700, 3, &["reliable"], &dials));
@@ -98,7 +98,7 @@ fn parts_that_are_doubled_and_overtaken_make_one_message() {
 }
 
 #[test]
-fn a_garbled_part_is_turned_away_or_spoils_its_own_bytes_alone() {
+fn corrupt_fragment_is_dropped_or_affects_only_its_own_bytes() {
     let garbled = |checksum| {
         let dials = [("reliable.corrupt", 100_000), ("reliable.checksum", checksum)];
         run(several(500, 500, 1, &["reliable"], &dials))
@@ -123,7 +123,7 @@ fn a_garbled_part_is_turned_away_or_spoils_its_own_bytes_alone() {
 }
 
 #[test]
-fn a_part_that_is_too_long_for_the_next_line_is_split_again() {
+fn fragment_is_split_again_for_a_smaller_mtu() {
     let dials = [("homogeneous.narrow", 0), ("homogeneous.wide-mtu", 500 + FRAME_BYTES as i64)];
     let mut setup = one(1_000, 2, &[], &dials);
     // A link from the ground to a satellite is always narrow.
@@ -140,7 +140,7 @@ fn a_part_that_is_too_long_for_the_next_line_is_split_again() {
 }
 
 #[test]
-fn a_message_of_too_many_parts_is_refused() {
+fn message_with_too_many_fragments_is_dropped() {
     // Fragments hold 20 bytes, and the limit is 2,000 fragments.
     let narrow = [("homogeneous.narrow-mtu", 20 + FRAME_BYTES as i64)];
     assert!(arrived(&run(one(40_000, 1, &[], &narrow)), FIRST).is_some());
@@ -151,7 +151,7 @@ fn a_message_of_too_many_parts_is_refused() {
 }
 
 #[test]
-fn parts_at_a_node_that_crashes_are_gone() {
+fn crash_discards_partially_reassembled_messages() {
     let mut setup = several(3, 250, 1, &[], &[]);
     // By then, two of the first message's three fragments have arrived.
     setup.script.act(Duration::micros(250), Act::Crash(B));
@@ -165,7 +165,7 @@ fn parts_at_a_node_that_crashes_are_gone() {
 }
 
 #[test]
-fn hands_may_take_single_parts_and_runs_be_wound_back_and_forth() {
+fn fragments_can_be_dropped_manually_and_survive_seeking() {
     let setup = || Arc::new(several(20, 450, 2, &["reliable"], &[("reliable.reorder", 300_000)]));
     let mut engine = Engine::new(setup());
     let third = engine.in_flight().into_iter().find(|packet| packet.name.copy == 2).expect("five parts");
@@ -188,7 +188,7 @@ fn hands_may_take_single_parts_and_runs_be_wound_back_and_forth() {
 }
 
 #[test]
-fn a_narrow_line_takes_its_time() {
+fn satellite_link_adds_transmission_propagation_and_processing_delay() {
     let broken = ["homogeneous"];
     let dials = [("homogeneous.narrow", 0), ("homogeneous.slow", 0), ("homogeneous.codecs", 0)];
     let mut setup =
@@ -250,7 +250,7 @@ fn two_versions_that_read_their_own_codec_only_cannot_talk() {
 }
 
 #[test]
-fn held_again_all_write_as_they_did_before() {
+fn disabling_the_fault_restores_the_original_codec() {
     let mut engine = Engine::new(Arc::new(versions(1)));
     while engine.now() < TrueTime::ZERO + Duration::millis(500) {
         engine.step().expect("gossip goes on");
