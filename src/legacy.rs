@@ -1,8 +1,9 @@
-//! The modules in which a released path differs from its package's, and the old names of renamed items.
+//! Compatibility modules that preserve released paths, and deprecated aliases for renamed items.
 //!
-//! An enum keeps its old name by `pub use`, since a type alias would break `use Old::*`. The compiler does not warn of those.
+//! An enum keeps its old name through `pub use`, because a type alias would break `use Old::*`. The compiler
+//! gives no deprecation warning for such re-exports.
 
-/// The page as a pure machine: model, messages and view-model.
+/// The web page as a pure state machine: model, messages and view-model.
 pub mod app {
     pub use lightcone_app::*;
 
@@ -40,7 +41,7 @@ pub mod clocks {
     #[expect(deprecated, reason = "this is their released path")]
     pub use physical::{DRIFT_PPB_MAX, SLEW_PPM_MAX};
 
-    /// Oscillators that drift, and their corrections.
+    /// Physical clocks: drifting oscillators and their correction.
     pub mod physical {
         pub use lightcone_engine::clocks::physical::*;
 
@@ -54,7 +55,7 @@ pub mod clocks {
     }
 }
 
-/// Foreign logs in; JSON, ShiViz and Mermaid out.
+/// Imports external logs, and exports runs as JSON, ShiViz and Mermaid.
 pub mod formats {
     pub use lightcone_formats::*;
     pub use lightcone_import::*;
@@ -90,12 +91,14 @@ pub mod programs {
     }
 }
 
-/// Scenes in teaching order, and their lessons.
+/// The scenes (simulated systems) in teaching order, and their lessons.
 pub mod scenes {
     pub use lightcone_course::scenes::*;
 
-    /// One kind of extra of all scenes, as an array: first those whose `$key` is in `$order`, in that order, then any others in
-    /// teaching order. The released tables are statics, so this runs at compile time, where there are no iterators.
+    /// Collects the `$items` of every scene in the catalogue into one array. Items whose `$key` is in
+    /// `$order` come first, in that order, followed by the rest in teaching order.
+    ///
+    /// The released tables are statics, so this runs at compile time and cannot use iterators.
     macro_rules! gather {
         ($entry:ident => $items:expr, $key:ident, $order:expr) => {{
             use lightcone_course::scenes::CATALOGUE;
@@ -114,7 +117,7 @@ pub mod scenes {
                 let $entry = CATALOGUE[place];
                 let mut rest = $items;
                 while let [item, later @ ..] = rest {
-                    // Insertion sort. The first item also fills the places that are still empty.
+                    // Insertion sort. The array is initialised with copies of the first item.
                     let mut sorted = if let Some(sorted) = all { sorted } else { [*item; COUNT] };
                     let (rank, mut at) = (super::rank(item.$key, $order), count);
                     while at > 0 && ranks[at - 1] > rank {
@@ -130,30 +133,30 @@ pub mod scenes {
         }};
     }
 
-    /// The position of a name in a list, or the list's length.
+    /// Returns the index of `name` in `order`, or the length of `order` if it is absent.
     const fn rank(name: &str, order: &[&str]) -> usize {
         let mut rank = 0;
-        // Ids are lower case, and `==` of strings is not const.
+        // `==` on strings is not const. Ignoring case is equivalent, because IDs are lower case.
         while rank < order.len() && !name.eq_ignore_ascii_case(order[rank]) {
             rank += 1;
         }
         rank
     }
 
-    /// Tables of settings against settings, measured by runs.
+    /// Tables whose rows and columns are settings, and whose cells are measured by simulation runs.
     pub mod board {
         pub use lightcone_course::scenes::board::*;
 
-        /// All boards, in teaching order.
+        /// The settings tables of all scenes, in teaching order.
         #[deprecated(note = "use `find`")]
         pub static ALL: &[&Board] = &gather!(entry => entry.boards, scene, &[]);
     }
 
-    /// Captions at the event that breaks a claim.
+    /// Captions shown at the event that violates a claim.
     pub mod breaches {
         pub use lightcone_course::scenes::breaches::*;
 
-        /// All captions.
+        /// The captions for claim violations in all scenes.
         #[deprecated(note = "use `broken`")]
         pub static ALL: &[Breach] = &gather!(entry => entry.breaches, name, RELEASED_ORDER);
 
@@ -175,11 +178,11 @@ pub mod scenes {
         ];
     }
 
-    /// Claims that are proven by searching every order of events.
+    /// Claims that are verified by exploring every interleaving of events.
     pub mod every_order {
         pub use lightcone_course::scenes::every_order::*;
 
-        /// All such claims.
+        /// All claims that are verified by exploring every interleaving of events.
         #[deprecated(note = "use `of`")]
         pub static ALL: &[&EveryOrder] =
             &gather!(entry => entry.every_order.as_slice(), scene, RELEASED_ORDER);
@@ -212,7 +215,7 @@ pub mod sim {
     pub use lightcone_engine::sim::IsolatedTurn as AloneTurn;
 }
 
-/// The page and its script class.
+/// The web page and its JavaScript API.
 #[cfg(target_arch = "wasm32")]
 pub mod web {
     pub use lightcone_web::*;
@@ -230,7 +233,7 @@ pub mod words {
     pub use crate::{__tell as tell, __told as told};
 }
 
-/// A text with its placeholders filled in from a slice.
+/// Looks up a string by key and fills its placeholders from a slice of name-value pairs.
 #[doc(hidden)]
 #[deprecated(note = "use `say!` with `name = value`")]
 #[macro_export]
@@ -240,7 +243,7 @@ macro_rules! __tell {
     };
 }
 
-/// A text with its placeholders filled in.
+/// Looks up a string by key and fills its placeholders. An alias of `say!`.
 #[doc(hidden)]
 #[deprecated(note = "use `say!`")]
 #[macro_export]

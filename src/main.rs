@@ -1,16 +1,17 @@
-//! The program: the page where it is compiled to WebAssembly, the command line elsewhere.
+//! The entry point: starts the web page on WebAssembly, and the command-line interface on other targets.
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
     lightcone::web::start();
 }
 
-/// musl's allocator has one lock for all threads, and sweeps and searches allocate on every core.
+/// Replaces musl's allocator, whose single lock would slow down sweeps and searches that allocate on every
+/// core.
 #[cfg(target_env = "musl")]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-/// The page's files, which `build.rs` lists.
+/// The embedded files of the web page, as (path, contents). `build.rs` generates the list.
 #[cfg(all(not(target_arch = "wasm32"), feature = "page"))]
 const PAGE: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/page.rs"));
 

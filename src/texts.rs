@@ -1,4 +1,4 @@
-//! The English texts of all packages and of the page, by name.
+//! Looks up the English UI strings of all packages and of the page by key.
 
 use lightcone_words::{Catalogue, catalogue};
 
@@ -18,15 +18,16 @@ const CATALOGUES: &[Catalogue] = &[
     lightcone_faults::WORDS,
     lightcone_programs::WORDS,
     lightcone_app::WEB_WORDS,
-    // The page loads the judge as a module of its own.
+    // In the browser, the judge is a separate WebAssembly module.
     #[cfg(not(target_arch = "wasm32"))]
     lightcone_judge::WORDS,
 ];
 
-/// The text of this name, for constants. A call at run time brings all texts into the program.
+/// Returns the English string with the key `name`. Intended for constants, because a run-time call links all
+/// strings into the binary.
 ///
 /// # Panics
-/// When no text has the name, so that the constant does not compile.
+/// If the key does not exist. In a constant, this is a compile error.
 ///
 /// ```
 /// const TITLE: &str = lightcone::words::text("scene.thruster");
@@ -50,7 +51,8 @@ pub const fn text(name: &str) -> &'static str {
 
 const LABELS: Catalogue = catalogue!(lightcone_engine::LABELS);
 
-/// The [`text`] of a name, found at compile time; with `name = value` behind it, a `String` with its placeholders filled in.
+/// Looks up a string with [`text`] at compile time. Given `name = value` arguments, returns a `String` with
+/// the placeholders filled in.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __say {

@@ -1,75 +1,75 @@
-//! What the judge says.
+//! The results of checking a learner's solution.
 
 use serde::{Deserialize, Serialize};
 
 use crate::run::Run;
 
-/// All that the judge has to show for a text.
+/// The full result of checking a solution: the verdict, an example run and the learner's test results.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Report {
-    /// Whether the promises are kept.
+    /// Whether the solution satisfies the exercise's claims.
     pub verdict: Verdict,
-    /// The exercise's example run with the learner's stamps, if the promises are kept. If a function is not written yet: the
-    /// run as far as it gets, if something is printed in it.
+    /// The exercise's example run, executed with the learner's code. Present if the solution passes. For an
+    /// unfinished solution, holds the partial run if it printed anything.
     pub example: Option<Run>,
-    /// The learner's own tests, which do not change the verdict.
+    /// Results of the learner's own tests, which do not affect the verdict.
     pub tests: Vec<Test>,
 }
 
-/// How one of the learner's `#[test]` functions went.
+/// The result of one of the learner's `#[test]` functions.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Test {
-    /// Whether it passed; nothing if it was not run to its end.
+    /// Whether the test passed, or `None` if it could not be run to completion.
     pub passed: Option<bool>,
-    /// Its name and outcome, in a sentence.
+    /// A sentence that gives the test's name and outcome.
     pub says: String,
-    /// What it printed, line by line.
+    /// The lines that the test printed.
     pub printed: Vec<String>,
 }
 
-/// How a text was judged.
+/// The judge's overall verdict on a learner's solution.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Verdict {
-    /// It has a mistake before it runs, or is not known here.
+    /// The solution does not compile, or needs something that the interpreter does not support.
     Refused(Mistake),
-    /// It met a gap, and nothing was wrong up to there.
+    /// Execution reached a placeholder for unwritten code, with no violation before that point.
     Unwritten(Mistake),
-    /// A promise was broken.
+    /// A test run violated one of the exercise's claims.
     Broken(Box<Broken>),
-    /// All promises were kept.
+    /// The solution passed all test runs.
     Kept {
-        /// In so many drawn runs, besides all small and all planned ones.
+        /// Number of random runs passed, in addition to the exhaustive and scripted ones.
         runs: u64,
-        /// The most nodes that any of these runs had.
+        /// The largest number of nodes in any test run.
         nodes: usize,
     },
 }
 
-/// A promise that was broken, and the run that shows it.
+/// A violated claim, with a counterexample run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Broken {
-    /// The promise.
+    /// The text of the claim that was violated.
     pub claim: String,
-    /// What happened, in a sentence or two.
+    /// An explanation of the violation, in a sentence or two.
     pub why: String,
-    /// The smallest run found.
+    /// The smallest failing run that was found.
     pub run: Run,
-    /// The seed of the run in which it was found first; nothing if it was among the small ones.
+    /// Seed of the random run that exposed the violation, or `None` if an exhaustive or scripted run did.
     pub seed: Option<u64>,
-    /// Where the text stopped, if that is what went wrong.
+    /// The run-time error in the learner's code, if one caused the violation.
     pub fault: Option<Mistake>,
 }
 
-/// A place in the text, and what is wrong there.
+/// An error in a learner's source code, with its position.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mistake {
-    /// The line, counted from 1; 0 if it is about the whole.
+    /// The 1-based line number, or 0 if the error concerns the whole program.
     pub line: u32,
-    /// The letter on that line, counted from 1.
+    /// The 1-based column, counted in characters.
     pub column: u32,
-    /// What is wrong.
+    /// The error message.
     pub what: String,
-    /// A way out; may be empty.
+    /// A suggestion for fixing the error. May be empty.
     pub help: String,
 }

@@ -1,22 +1,24 @@
-//! The types that the header line `// workload: NAME` adds to a sandbox text, and the packets between its clients and nodes.
+//! The types that the header line `// workload: NAME` adds to a sandbox program, and the packets exchanged by
+//! the workload's clients and the nodes.
 
 use std::borrow::Cow;
 use std::fmt;
 
 use crate::sandbox::NET;
 
-/// The Rust that follows [`NET`], with places for the variants.
+/// Source template appended after [`NET`], with placeholders for a workload's request and response variants.
 const TYPES: &str = include_str!("workload.txt");
 
-/// What a packet begins with. No `Message` does, since it would be the number of its variant.
+/// The prefix of every client packet. No serialised `Message` starts with these bytes, because they would be
+/// an invalid variant index.
 const MARK: [u8; 3] = [0xff; 3];
 
-/// A variant of `Request` or `Answer`.
+/// A variant of a workload's `Request` or `Answer` enum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "each is named as in a learner's text")]
 pub enum Variant {
     Deposit,
-    /// The request `Id`.
+    /// `Request::Id`, as opposed to the response `Answer::Id`.
     AskId,
     Post,
     Add,
@@ -36,7 +38,7 @@ use Variant::{
     Add, AskId, Balance, Deposit, Done, Id, Post, Posts, Read, Refused, Swap, Total, Value, Write,
 };
 
-/// Each variant with its name and its fields, in their order.
+/// The name and field types of each `Variant` as Rust source, in declaration order.
 const VARIANTS: [(Variant, &str, &str); 14] = [
     (Deposit, "Deposit", "(u64)"),
     (AskId, "Id", ""),
@@ -55,26 +57,27 @@ const VARIANTS: [(Variant, &str, &str); 14] = [
 ];
 
 impl Variant {
-    /// Its name in a learner's text.
+    /// Returns the variant's name as it appears in a learner's program.
     pub const fn name(self) -> &'static str {
         VARIANTS[self as usize].1
     }
 }
 
-/// What a workload's nodes are written against.
+/// The client interface of a workload: the requests that nodes must handle and the responses that they may
+/// send.
 #[derive(Debug)]
 pub struct Api {
-    /// The name in the header.
+    /// The workload's name in the `// workload:` header line.
     pub name: &'static str,
-    /// How many clients call.
+    /// Number of clients that send requests.
     pub clients: usize,
-    /// The variants of `Request`. The first one changes something.
+    /// The variants of the workload's `Request` enum. The first is a mutating operation.
     pub requests: &'static [Variant],
-    /// The variants of `Answer`.
+    /// The variants of the workload's `Answer` enum.
     pub answers: &'static [Variant],
 }
 
-/// That of each workload, from the easiest to the hardest.
+/// The client interfaces of all workloads, from easiest to hardest.
 pub static APIS: [Api; 7] = [
     Api { name: "once", clients: 2, requests: &[Deposit], answers: &[Balance] },
     Api { name: "ids", clients: 3, requests: &[AskId], answers: &[Id] },
@@ -86,7 +89,8 @@ pub static APIS: [Api; 7] = [
 ];
 
 impl Api {
-    /// The first workload that a comment names, among the comments, imports and attributes that open a text.
+    /// Returns the workload named by the first valid `// workload:` line among a program's leading comments,
+    /// imports and attributes.
     pub fn of(text: &str) -> Option<&'static Self> {
         let is_opening =
             |line: &&str| line.is_empty() || ["//", "use ", "#!"].iter().any(|it| line.starts_with(it));
@@ -98,7 +102,7 @@ impl Api {
         })
     }
 
-    /// `Call`, `Request`, `Answer` and `Net::answer`.
+    /// Returns the Rust source of this workload's `Call`, `Request`, `Answer` and `Net::answer`.
     pub fn rust(&self) -> String {
         let written = |variant: &Variant| [variant.name(), VARIANTS[*variant as usize].2].concat();
         let listed = |variants: &[Variant]| variants.iter().map(written).collect::<Vec<_>>().join(", ");
@@ -106,31 +110,33 @@ impl Api {
     }
 }
 
-/// The Rust that is appended to a text: [`NET`], with the types of its workload if it has one.
+/// Returns the source code to append to a sandbox program: [`NET`], plus the types of its workload if it has
+/// one.
 pub fn appended(text: &str) -> Cow<'static, str> {
     let Some(api) = Api::of(text) else { return NET.into() };
     (with_answers(NET) + &api.rust()).into()
 }
 
-/// Adds the variant `Answer` to `NetCommand`. The marker holds no line end, since a checkout may have CRLF.
+/// Adds an `Answer` variant to the source of `NetCommand`. The search pattern has no line ending, because a
+/// checkout may use CRLF.
 fn with_answers(net: &str) -> String {
     const LAST_VARIANT: &str = "Note(&'static str, u64),";
     net.replacen(LAST_VARIANT, &format!("{LAST_VARIANT}\n    Answer(Call, Answer),"), 1)
 }
 
-/// A request or an answer on its way.
+/// A client's request or a node's response, as sent over the simulated network.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Packet {
-    /// The number of its call.
+    /// The number of the client call to which the packet belongs.
     pub number: u64,
-    /// What it is.
+    /// The kind of request or response.
     pub variant: Variant,
-    /// Its fields, or the elements of its list. An `i64` is held by its bits.
+    /// The variant's fields, or the elements of its list. An `i64` is stored as its bit pattern.
     pub values: Vec<u64>,
 }
 
 impl Packet {
-    /// As a payload.
+    /// Serialises the packet as a message payload.
     pub fn to_bytes(&self) -> Vec<u8> {
         let mut bytes = MARK.to_vec();
         bytes.push(self.variant as u8);
@@ -138,7 +144,8 @@ impl Packet {
         bytes
     }
 
-    /// The packet in a payload, if it holds one with as many values as its variant has fields.
+    /// Parses a payload. Returns `None` if it is not a packet or has the wrong number of values for its
+    /// variant.
     pub fn read(bytes: &[u8]) -> Option<Self> {
         let (variant, numbers) = bytes.strip_prefix(&MARK)?.split_first()?;
         let variant = VARIANTS.get(usize::from(*variant))?.0;
@@ -153,14 +160,15 @@ impl Packet {
         (values.len() == fields).then_some(Self { number, variant, values })
     }
 
-    /// The value at a place, with its sign; 0 if there is none.
+    /// Returns the value at the given index, interpreted as signed where the variant requires it, or 0 if
+    /// there is none.
     pub fn value(&self, place: usize) -> i128 {
         let bits = self.values.get(place).copied().unwrap_or(0);
         if matches!(self.variant, Add | Total) { bits.cast_signed().into() } else { bits.into() }
     }
 }
 
-/// As Rust's `Debug` writes it: `Swap(0, 7)`.
+/// Formats the packet like an enum variant, for example `Swap(0, 7)`.
 impl fmt::Display for Packet {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let values: Vec<String> = (0..self.values.len()).map(|place| self.value(place).to_string()).collect();

@@ -1,4 +1,4 @@
-//! Zip and gzip in memory. Equal files and dates give equal archives.
+//! Creates zip and gzip archives in memory. The same files and timestamps always give the same bytes.
 
 use std::error::Error;
 use std::io::Write as _;
@@ -11,16 +11,17 @@ use rawzip::{CompressionMethod, ZipArchiveWriter};
 use crate::Done;
 use crate::files::Files;
 
-/// The date of files that no web server serves, in Unix time: 2000-01-01. Unpackers warn of the date 0.
+/// A fixed modification time (2000-01-01, in Unix time) for files that are not served over HTTP. Unpacking
+/// tools warn about a time of 0.
 pub const MODIFIED: u32 = 946_684_800;
 
-/// The type bits of a regular file in a Unix mode.
+/// The file type bits of a regular file in a Unix mode.
 const REGULAR: u32 = 0o100_000;
 
-/// The time of packing in Unix time: `SOURCE_DATE_EPOCH` if that is set, for reproducible builds.
+/// Returns the current Unix time, or `SOURCE_DATE_EPOCH` if it is set for a reproducible build.
 ///
 /// # Errors
-/// When that variable holds no such time.
+/// Fails if that variable is not a valid timestamp.
 #[cfg(not(target_arch = "wasm32"))]
 pub fn now() -> Done<u32> {
     match std::env::var("SOURCE_DATE_EPOCH").ok().filter(|text| !text.is_empty()) {
@@ -35,10 +36,10 @@ pub fn now() -> Done<u32> {
     }
 }
 
-/// A zip of the files. Those named in `programs` are executable.
+/// Creates a zip of `files`, marking those named in `programs` as executable.
 ///
 /// # Errors
-/// When a name does not fit the format.
+/// Fails if a file name cannot be stored in the zip format.
 pub fn zip(files: &Files, programs: &[&str]) -> Done<Vec<u8>> {
     dated_zip(files, programs, MODIFIED)
 }
@@ -64,13 +65,13 @@ pub(crate) fn dated_zip(files: &Files, programs: &[&str], modified: u32) -> Done
     write().map_err(|why| format!("cannot make a zip: {why}"))
 }
 
-/// The content as gzip.
+/// Compresses `content` with gzip.
 pub fn gzip(content: &[u8]) -> Vec<u8> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
     encoder.write_all(content).and_then(|()| encoder.finish()).expect("writing to memory does not fail")
 }
 
-/// The Unix permissions of a file.
+/// Returns the Unix permissions for the file `name`, which is executable if listed in `programs`.
 pub fn mode(name: &str, programs: &[&str]) -> u32 {
     if programs.contains(&name) { 0o755 } else { 0o644 }
 }

@@ -25,16 +25,16 @@ impl Files {
         name
     }
 
-    /// A file's text.
+    /// Returns the contents of the file `name` as a string.
     ///
     /// # Errors
-    /// When it is missing or not UTF-8.
+    /// Fails if the file is missing or is not UTF-8.
     pub fn text(&self, name: &str) -> Done<String> {
         let content = self.0.get(name).ok_or_else(|| format!("the page has no {name}"))?;
         String::from_utf8(content.clone()).map_err(|why| format!("{name} is not UTF-8: {why}"))
     }
 
-    /// A hash of all files. It is the query string of the files whose names never change.
+    /// Returns a hash of all files, used as a cache-busting query string for files whose names never change.
     pub fn hash(&self) -> String {
         let all: Vec<_> = self.0.iter().map(|(name, content)| (name, short_hash(content))).collect();
         short_hash(format!("{all:?}").as_bytes())
@@ -75,7 +75,7 @@ impl Files {
     }
 }
 
-/// 64 bits of SHA-256 in hex: enough to tell the versions of one file apart.
+/// Returns the first 64 bits of the SHA-256 hash in hex, enough to distinguish versions of a file.
 pub(crate) fn short_hash(content: &[u8]) -> String {
     Sha256::digest(content)[..8].iter().map(|byte| format!("{byte:02x}")).collect()
 }

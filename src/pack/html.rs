@@ -1,18 +1,18 @@
-//! Text work on the page's HTML, for its build and for packing.
+//! String-based HTML helpers for building and packaging the page.
 //!
-//! The input is the project's own HTML, not HTML at large: one tag never spans another, and attributes are quoted.
+//! They handle only the project's own HTML, in which no tag contains another and all attributes are quoted.
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use sha2::{Digest as _, Sha256};
 
-/// What allows an inline script or style in a content policy.
+/// Returns the Content Security Policy hash source that allows `text` as an inline script or style.
 pub fn hash_source(text: &str) -> String {
     format!("'sha256-{}'", BASE64_STANDARD.encode(Sha256::digest(text)))
 }
 
-/// `html` with `elements` at the head's start, but after the declaration of the character set, which
-/// browsers look for in the first kilobyte only. `None` if there is no head.
+/// Inserts `elements` at the start of `<head>`, but after the charset declaration, which browsers look for
+/// only in the first kilobyte. Returns `None` if there is no `<head>`.
 pub fn put_into_head(html: &str, elements: &str) -> Option<String> {
     let head = html.find("<head>")? + "<head>".len();
     let place = html[head..]
@@ -23,16 +23,16 @@ pub fn put_into_head(html: &str, elements: &str) -> Option<String> {
     Some(format!("{before}\n{elements}{after}"))
 }
 
-/// Text as HTML and XML hold it between tags. Characters that XML forbids become U+FFFD.
+/// Escapes `text` for use between HTML or XML tags. Characters that XML forbids become U+FFFD.
 pub fn escape(text: &str) -> String {
     let is_forbidden =
         |it: char| it.is_control() && !"\t\n\r".contains(it) || matches!(it, '\u{fffe}' | '\u{ffff}');
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace(is_forbidden, "\u{fffd}")
 }
 
-/// HTML or XML with this text in each `<title>` before the body.
+/// Replaces the text of every `<title>` element before the body of an HTML or XML document.
 pub(crate) fn with_title(markup: &str, title: &str) -> String {
-    // The pictures in the body have titles of their own.
+    // SVG images in the body have their own `<title>` elements.
     let (head, body) = markup.split_at(markup.find("<body").unwrap_or(markup.len()));
     let retitled = |piece: &str| match piece.split_once("<title>") {
         Some((before, _)) => format!("{before}<title>{}</title>", escape(title)),
@@ -41,17 +41,17 @@ pub(crate) fn with_title(markup: &str, title: &str) -> String {
     head.split_inclusive("</title>").map(retitled).collect::<String>() + body
 }
 
-/// The addresses of the style sheets, in order.
+/// Returns the URLs of the linked style sheets, in order.
 pub fn style_sheets(html: &str) -> Vec<&str> {
     sheets(html).filter_map(|tag| html[tag].split_once("href=\"")?.1.split('"').next()).collect()
 }
 
-/// The places of the tags that link a style sheet.
+/// Returns the byte ranges of the tags that link a style sheet.
 pub fn sheets(html: &str) -> impl Iterator<Item = std::ops::Range<usize>> {
     tags(html).filter(|tag| html[tag.clone()].starts_with("<link rel=\"stylesheet\""))
 }
 
-/// The places of all opening tags.
+/// Returns the byte ranges of all tags in `html`.
 pub fn tags(html: &str) -> impl Iterator<Item = std::ops::Range<usize>> {
     html.match_indices('<').filter_map(|(start, _)| {
         let end = start + html[start..].find('>')? + 1;
@@ -59,7 +59,7 @@ pub fn tags(html: &str) -> impl Iterator<Item = std::ops::Range<usize>> {
     })
 }
 
-/// The text of every script that stands in the page itself.
+/// Returns the contents of every inline script.
 pub fn inline_scripts(html: &str) -> impl Iterator<Item = &str> {
     tags(html)
         .filter(|tag| {

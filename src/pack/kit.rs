@@ -1,6 +1,7 @@
-//! The site's `pack.json`: what its build has prepared so that the site can be packed without tools, also by the page itself.
+//! The site's `pack.json`, which holds the build outputs needed to package the site without external tools,
+//! even from within the browser.
 //!
-//! `www/maker.js` reads `files`, `page` and `single` too.
+//! `www/maker.js` also reads its `files`, `page` and `single` entries.
 
 use std::collections::BTreeMap;
 
@@ -9,45 +10,48 @@ use serde_json::{Value, json};
 use crate::Done;
 use crate::files::Files;
 
-/// Its name in the site.
+/// Name of the packaging manifest in a built site.
 pub const FILE: &str = "pack.json";
 
-/// The content of that file.
+/// The contents of `pack.json`: the build outputs needed to package a site.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Kit {
-    /// The names of the site's files, without compressed copies. A page cannot list its server's folder.
+    /// The names of the site's files, excluding precompressed copies. Needed because a browser cannot list a
+    /// server's folders.
     pub files: Vec<String>,
-    /// `index.html` as it was built. Servers add scripts of their own to the one that they send.
+    /// The original `index.html`. Stored here because servers may inject their own scripts into the copy that
+    /// they send.
     pub page: String,
-    /// The SCORM package's launch page and manifest, by name.
+    /// The contents of the SCORM launch page and manifest, keyed by file name.
     pub scorm: BTreeMap<String, String>,
-    /// The scripts of the single HTML file; `None` if the site was built without Node.
+    /// The script bundles for the single-file HTML format, or `None` if the site was built without Node.
     pub single: Option<Bundles>,
 }
 
-/// The page's modules as classic scripts, since a browser loads no module from a `file:` address.
+/// The page's JavaScript modules bundled as classic scripts, because browsers do not load modules from
+/// `file:` URLs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Bundles {
-    /// What runs before the page's own script.
+    /// The start-up bundle, which runs before the page's own script.
     pub start: String,
-    /// The scripts of the site that stand inline after it.
+    /// Names of the site's script files to inline after the start-up bundle.
     pub inline: Vec<String>,
-    /// By the name of each worker's script: its bundle, and the files that it fetches.
+    /// For each worker script name, its bundled source and the files that it fetches.
     pub workers: BTreeMap<String, (String, Vec<String>)>,
 }
 
 impl Kit {
-    /// The text of the file.
+    /// Serialises the contents of `pack.json`.
     pub fn write(&self) -> String {
         let single = (self.single.as_ref())
             .map(|it| json!({ "start": it.start, "inline": it.inline, "workers": it.workers }));
         json!({ "files": self.files, "page": self.page, "scorm": self.scorm, "single": single }).to_string()
     }
 
-    /// Reads the kit of a site.
+    /// Parses a site's `pack.json`.
     ///
     /// # Errors
-    /// When it is missing or damaged.
+    /// Fails if the file is missing or malformed.
     pub fn read(site: &Files) -> Done<Self> {
         let json = site.0.get(FILE).and_then(|bytes| serde_json::from_slice(bytes).ok());
         json.as_ref().and_then(Self::of).ok_or_else(|| {

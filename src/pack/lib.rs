@@ -1,7 +1,9 @@
-//! Turns a built site, and optionally a teacher's course, into one HTML file, a SCORM package or a zip.
+//! Packages a built site, optionally with a teacher's [`Course`], in one of three [`Format`]s: a single HTML
+//! file, a SCORM package or a zip.
 //!
-//! `cargo xtask dist`, `lightcone pack` and the page's worker `packer` all call [`pack`]. It needs no tool: the site's build has
-//! put the bundled scripts and the SCORM launch page into the site's [`kit::FILE`].
+//! `cargo xtask dist`, `lightcone pack` and the page's `packer` worker all call [`pack`]. No external tools
+//! are needed, because the site's build stores the bundled scripts and the SCORM launch page in
+//! [`kit::FILE`].
 
 // The tests of this package are native. Those for WebAssembly are in `tests/web`.
 #![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
@@ -21,45 +23,47 @@ use files::Files;
 use kit::Kit;
 use previews::BaseUrl;
 
-/// A result, or one sentence on what went wrong and what to do about it.
+/// A result whose error is a sentence that tells the user what went wrong and how to fix it.
 type Done<T = ()> = Result<T, String>;
 
 const INDEX: &str = "index.html";
 const LIST: &str = "course.txt";
 const LESSONS: &str = "lessons/";
 
-/// Makes `www/start.js` open the course map in place of the front page.
+/// A tag that makes `www/start.js` open the course map instead of the front page.
 const OPENS_ON_MAP: &str = "<meta name=\"lightcone-course\">";
 
-/// A kind of download.
+/// The output format of a packaged site.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
     /// One HTML file that opens without a server.
     Html,
     /// A SCORM 1.2 package.
     Scorm,
-    /// The site's folder, for a web server.
+    /// A zip of the site's files, for hosting on a web server.
     Zip,
 }
 
-/// A teacher's course. The caller has read and checked it.
+/// A teacher's course, already loaded and validated by the caller.
 #[derive(Clone, Debug, Default)]
 pub struct Course {
-    /// Its title, as plain text.
+    /// The course title, as plain text.
     pub title: String,
-    /// The text of its `course.txt`, which names lessons by their ids.
+    /// The contents of `course.txt`, which lists the course's lessons by ID.
     pub list: String,
-    /// The id and text of each lesson that is not built in, or that replaces a built-in one.
+    /// The ID and Markdown source of each custom lesson, including those that replace a built-in one.
     pub lessons: Vec<(String, String)>,
 }
 
-/// The content of a download. Equal inputs give equal bytes.
+/// Packages a site in the given format. The output is deterministic.
 ///
-/// `modified` dates a zip's files, in Unix time. Web servers derive their cache validators from it, so a later zip needs a later one.
-/// `base` is the address at which a [`Format::Zip`] will be hosted. Only that format has the pages of [`previews`].
+/// `modified` is the Unix timestamp of the files in a zip. Web servers derive cache validators from it, so a
+/// newer zip needs a later timestamp. `base` is the URL at which a [`Format::Zip`] will be hosted. Only that
+/// format includes the pages described in [`previews`].
 ///
 /// # Errors
-/// When `site` is no complete built site, a lesson's id is none, or the site was built without what the format needs.
+/// Fails if `site` is not a complete build, a lesson ID is invalid, or the site was built without something
+/// that the format needs.
 pub fn pack(
     mut site: Files,
     course: Option<&Course>,
@@ -68,7 +72,8 @@ pub fn pack(
     base: Option<&BaseUrl>,
 ) -> Done<Vec<u8>> {
     let mut kit = Kit::read(&site)?;
-    // A server would send the compressed copy of a text in place of its edit.
+    // Keep precompressed copies only of code. If a teacher edits a text, a server would still send its stale
+    // copy.
     let is_code = |name: &str| [".wasm", ".js", ".css"].iter().any(|end| name.ends_with(end));
     let is_wanted_copy = |original| format == Format::Zip && is_code(original);
     let copies = site.0.keys().filter(|name| original(name).is_some_and(|it| !is_wanted_copy(it)));
@@ -77,7 +82,8 @@ pub fn pack(
     }
     let is_hosted = format == Format::Zip;
     site.0.retain(|name, _| is_hosted || !name.starts_with(previews::FOLDER));
-    // The list gains added files such as translations. Added lessons stay out, so that no later course inherits them.
+    // List added files such as translations, but not added lessons, so that a later course does not inherit
+    // them.
     let is_listed = |name: &String| !name.starts_with(LESSONS) || kit.files.contains(name);
     let listed = site.0.keys().filter(|name| original(name).is_none() && is_listed(name));
     kit.files = listed.cloned().collect();
@@ -98,12 +104,12 @@ pub fn pack(
     }
 }
 
-/// Makes `course` the site's course. Built-in lessons stay, since lessons link to each other.
+/// Installs `course` in the site. Built-in lessons are kept, because lessons link to each other.
 fn add(site: &mut Files, kit: &mut Kit, course: &Course) -> Done {
-    // A translated list would replace the new one.
+    // Remove translations of `course.txt`, which would override the new one.
     kit.files.retain(|name| !name.ends_with(&format!("/{LIST}")));
     site.0.retain(|name, _| kit.files.iter().any(|kept| kept == original(name).unwrap_or(name)));
-    // A lesson of an earlier course may have replaced one.
+    // Restore the placeholders, which a lesson of an earlier course may have replaced.
     for place in placeholders::places().filter(|place| kit.files.contains(place)) {
         site.put(&place, placeholders::CONTENT.to_owned());
     }
@@ -119,7 +125,7 @@ fn add(site: &mut Files, kit: &mut Kit, course: &Course) -> Done {
     Ok(())
 }
 
-/// The name of the file that `name` is a compressed copy of.
+/// If `name` is a `.br` or `.gz` file, returns the name of the uncompressed file.
 fn original(name: &str) -> Option<&str> {
     name.strip_suffix(".br").or_else(|| name.strip_suffix(".gz"))
 }

@@ -1,15 +1,15 @@
-//! Files that hold the places of lessons named like the page's own addresses.
+//! Placeholder files for lesson IDs that coincide with built-in routes.
 //!
-//! A teacher's `lessons/lab.md` wins over `#lab` without being listed, so the page has to ask for it. With a placeholder
-//! there, a static host does not answer 404.
+//! A teacher's `lessons/lab.md` overrides the route `#lab` even if it is unlisted, so the page has to request
+//! that file. The placeholder prevents a 404 from a static host.
 
-/// The addresses that give way to a lesson.
+/// The built-in routes that a lesson with the same ID overrides.
 const IDS: [&str; 5] = ["lab", "challenges", "play", "practice", "step"];
 
-/// The content of each. The page takes a file that begins with `<` as missing.
+/// The contents of every placeholder file. The page treats a lesson that starts with `<` as missing.
 pub const CONTENT: &str = "<!-- A placeholder. Replace it if your lesson has this name. -->\n";
 
-/// Their places in a site.
+/// Returns the paths of all placeholder files in a site.
 pub fn places() -> impl Iterator<Item = String> {
     IDS.into_iter().flat_map(|id| ["md", "md.txt"].map(|ending| format!("{}{id}.{ending}", crate::LESSONS)))
 }

@@ -1,6 +1,8 @@
-//! What search engines and link previews read: each page's Open Graph tags, the links to the list of lessons, and the sitemap.
+//! Generates metadata for search engines and link previews: Open Graph tags, links to the lesson index, and
+//! the sitemap.
 //!
-//! The release build puts a page for each built-in lesson below [`FOLDER`]. [`update`] derives all else from the site's files.
+//! The release build creates a static page for each built-in lesson under [`FOLDER`]. [`update`] derives
+//! everything else from the site's files.
 
 use std::str::FromStr;
 
@@ -8,23 +10,25 @@ use crate::files::{Files, short_hash};
 use crate::html::escape;
 use crate::{Done, INDEX, LESSONS};
 
-/// The folder of the lessons' pages. It has `ID/index.html` and `ID/picture.png`, their list `index.html`, and the front page's
-/// `picture.png`.
+/// The folder of static lesson pages. It contains `ID/index.html` and `ID/picture.png` for each lesson, the
+/// lesson index `index.html`, and the front page's `picture.png`.
 pub const FOLDER: &str = "learn/";
 
 const PICTURE: &str = "picture.png";
 const SITEMAP: &str = "sitemap.xml";
 
-/// The comments around what this module writes, so that a teacher's own tags or sitemap stay.
+/// HTML comments that delimit generated content, so that a teacher's own tags or sitemap are left untouched.
 const MARKS: [&str; 2] = ["<!-- previews -->\n", "<!-- /previews -->\n"];
 
-/// Marks the build's list of the lessons' pages, in which each entry is one line. Without it the file is a teacher's own.
+/// The tag that identifies a generated lesson index, which has one entry per line. An index without this tag
+/// is a teacher's own.
 const LIST_MARK: &str = "<meta name=\"lightcone-lessons\">";
 
-/// How a link to that list begins. It is hidden until [`update`] gives it an address, since not every site has the list.
+/// The start of a link to the lesson index. Not every site has an index, so the link is hidden until
+/// [`update`] sets its URL.
 const LIST_LINK: &str = "<a data-learn ";
 
-/// The address at which a site is hosted. It ends in a slash.
+/// The URL at which a site is hosted, with a trailing slash.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BaseUrl(String);
 
@@ -58,13 +62,14 @@ impl FromStr for BaseUrl {
     }
 }
 
-/// Removes the page of each lesson that has been replaced or edited, and rewrites the tags and the links to the list in all
-/// other pages.
+/// Removes the static pages of replaced or edited lessons, and regenerates the preview tags and index links
+/// of all other pages.
 ///
-/// With `base` their addresses are absolute, and the site gets a sitemap. Without it, an earlier address is removed.
+/// With a `base` URL, the tags use absolute URLs and a sitemap is added. Without one, any previous base URL
+/// is removed.
 ///
 /// # Errors
-/// When a page is not UTF-8 or has no head.
+/// Fails if a page is not UTF-8 or has no head.
 pub fn update(site: &mut Files, base: Option<&BaseUrl>) -> Done {
     let ids = keep_current_pages(site);
     let has_list = keep_current_list(site, &ids);
@@ -82,11 +87,11 @@ pub fn update(site: &mut Files, base: Option<&BaseUrl>) -> Done {
         let address = base.map(|BaseUrl(base)| escape(base) + folder);
         let mut tags = tags(head, address.as_deref(), picture.as_deref(), folder.is_empty());
         if folder.is_empty() && !ids.is_empty() {
-            // *Share* reads this, and so never asks for a page that is not there.
+            // *Share* reads this list, so that it never requests a missing page.
             tags += &format!("<meta name=\"lightcone-learn\" content=\"{}\">\n", escape(&ids.join(" ")));
         }
         if folder.is_empty() && has_list {
-            // The front page's program reads this, since it replaces the body with its link.
+            // The app reads this tag, because it replaces the body that contains the original link.
             tags += &format!("<link rel=\"index\" href=\"{FOLDER}\">\n");
         }
         site.put(&name, format!("{head}{}{tags}{}</head>{rest}", MARKS[0], MARKS[1]));
@@ -99,7 +104,8 @@ pub fn update(site: &mut Files, base: Option<&BaseUrl>) -> Done {
     Ok(())
 }
 
-/// Removes each page that was made from another text than the site's lesson has. Returns the ids of the others.
+/// Removes the static pages whose source lesson has changed since they were generated. Returns the IDs of the
+/// remaining generated pages.
 fn keep_current_pages(site: &mut Files) -> Vec<String> {
     let id =
         |name: &String| Some(name.strip_prefix(FOLDER)?.strip_suffix(INDEX)?.strip_suffix('/')?.to_owned());
@@ -107,11 +113,11 @@ fn keep_current_pages(site: &mut Files) -> Vec<String> {
     ids.retain(|id| {
         let folder = format!("{FOLDER}{id}/");
         let page = site.text(&format!("{folder}{INDEX}")).unwrap_or_default();
-        // Without the hash it is a teacher's own page.
+        // A page without the hash is a teacher's own.
         let Some(hash) = meta(&page, "lightcone-lesson") else { return false };
-        // The page of a puzzle names the lesson that holds it.
+        // A puzzle's page names the lesson that contains the puzzle.
         let lesson = meta(&page, "lightcone-part-of").unwrap_or(id);
-        // The glossary's page names its file.
+        // The glossary's page names its source file.
         let source =
             meta(&page, "lightcone-source").map_or_else(|| format!("{LESSONS}{lesson}.md"), str::to_owned);
         let is_current = site.0.get(&source).is_some_and(|it| short_hash(it) == hash);
@@ -123,7 +129,8 @@ fn keep_current_pages(site: &mut Files) -> Vec<String> {
     ids
 }
 
-/// Leaves in the build's list only the entries of `ids`, and removes a list without entries. Returns whether the site has it.
+/// Restricts the generated lesson index to `ids`, deleting it if `ids` is empty. Returns whether the site
+/// still has a generated index.
 fn keep_current_list(site: &mut Files, ids: &[String]) -> bool {
     let name = format!("{FOLDER}{INDEX}");
     let Some(list) = site.text(&name).ok().filter(|it| it.contains(LIST_MARK)) else { return false };
@@ -139,14 +146,15 @@ fn keep_current_list(site: &mut Files, ids: &[String]) -> bool {
     true
 }
 
-/// `page` with its link to the list leading to `address`, or hidden.
+/// Points the lesson index link in `page` at `address`, or hides the link if `address` is `None`.
 fn with_list_link(page: &str, address: Option<&str>) -> String {
     let Some(old) = between(page, LIST_LINK, ">") else { return page.to_owned() };
     let new = address.map_or_else(|| "hidden".to_owned(), |address| format!("href=\"{address}\""));
     page.replace(&format!("{LIST_LINK}{old}>"), &format!("{LIST_LINK}{new}>"))
 }
 
-/// The tags for a page with this head. `address` is escaped, and `picture` is relative to it.
+/// Builds the link preview tags from a page's `head`. `address` must already be escaped, and `picture` is
+/// relative to it.
 fn tags(head: &str, address: Option<&str>, picture: Option<&str>, is_front: bool) -> String {
     let title = between(head, "<title>", "</title>").unwrap_or_default().replace('"', "&quot;");
     let image = picture.map(|picture| format!("{}{picture}", address.unwrap_or_default()));
@@ -154,7 +162,8 @@ fn tags(head: &str, address: Option<&str>, picture: Option<&str>, is_front: bool
         ("type", Some("website")),
         ("title", Some(&title)),
         ("description", meta(head, "description")),
-        // A preview leads to this address, and so would lose the step or assignment in a link to the front page.
+        // Previews link to `og:url`, which on the front page would drop the step or assignment from a shared
+        // link.
         ("url", address.filter(|_| !is_front)),
         ("image", image.as_deref()),
         ("image:width", picture.and(Some("1200"))),
@@ -179,13 +188,13 @@ fn sitemap(BaseUrl(base): &BaseUrl, folders: &[String]) -> String {
 }
 
 fn without_tags(page: &str) -> String {
-    // An editor may have changed the line ends.
+    // An editor may have changed the line endings.
     let [start, end] = MARKS.map(str::trim_end);
     let parts = page.split_once(start).and_then(|(before, rest)| Some((before, rest.split_once(end)?.1)));
     parts.map_or_else(|| page.to_owned(), |(before, after)| format!("{before}{}", after.trim_start()))
 }
 
-/// The content of a `meta` element, still escaped.
+/// Returns the `content` attribute of the `meta` element called `name`, without unescaping it.
 fn meta<'t>(html: &'t str, name: &str) -> Option<&'t str> {
     between(html, &format!("<meta name=\"{name}\" content=\""), "\"")
 }

@@ -1,4 +1,4 @@
-//! The SCORM 1.2 package: the site, with the launch page and the manifest of `www/scorm` at its top.
+//! Builds a SCORM 1.2 package: the site, with the launch page and manifest from `www/scorm` at its root.
 
 use crate::files::Files;
 use crate::kit::Kit;
@@ -7,10 +7,10 @@ use crate::{Done, html};
 const MANIFEST: &str = "imsmanifest.xml";
 const LAUNCH: &str = "scorm.html";
 
-/// The place of the list of files in the manifest.
+/// The placeholder for the file list in the SCORM manifest.
 const LIST: &str = "<!-- files -->";
 
-/// The files of the package.
+/// Adds the SCORM launch page and manifest to `site`.
 pub(crate) fn package(mut site: Files, kit: &Kit, title: Option<&str>) -> Done<Files> {
     for (name, text) in &kit.scorm {
         let title = title.filter(|_| [MANIFEST, LAUNCH].contains(&name.as_str()));
@@ -26,7 +26,7 @@ pub(crate) fn package(mut site: Files, kit: &Kit, title: Option<&str>) -> Done<F
     Ok(site)
 }
 
-/// A file's name as a relative address, which needs no escaping in XML.
+/// Percent-encodes a file name as a relative URL, which needs no further escaping in XML.
 fn href(name: &str) -> String {
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"/-._".contains(&byte);
     let encoded = |byte| if is_plain(byte) { char::from(byte).to_string() } else { format!("%{byte:02X}") };

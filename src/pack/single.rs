@@ -1,7 +1,8 @@
-//! The page as one HTML file that opens from a `file:` address and makes no request.
+//! Builds the page as a single HTML file that opens from a `file:` URL and makes no network requests.
 //!
-//! The style and the page's scripts are inline. A JSON block holds every file of the site, gzipped and in Base64, from which
-//! `www/single/files.js` answers `fetch`. So the file can pack a course just as a hosted site does.
+//! Styles and scripts are inlined. A JSON block holds every file of the site, gzipped and Base64-encoded, and
+//! `www/single/files.js` serves `fetch` calls from it. The file can therefore package a course just as a
+//! hosted site can.
 
 use std::collections::BTreeMap;
 
@@ -13,14 +14,16 @@ use crate::files::Files;
 use crate::kit::Kit;
 use crate::{Done, INDEX, archive, html};
 
-/// The policy without the hashes. It allows no address outside the file.
+/// The fixed part of the Content Security Policy, without script and style hashes. It allows no external
+/// resources.
 const POLICY: &str =
     "default-src 'none'; img-src data: blob:; worker-src blob:; base-uri 'none'; form-action 'none'";
 
-/// The starts of the tags that name other files, or the policy that allows those.
+/// Prefixes of the tags to remove from the single file: links to other files, and the original Content
+/// Security Policy.
 const REPLACED: [&str; 2] = ["<link ", "<meta http-equiv=\"Content-Security-Policy\""];
 
-/// The single file of a site without compressed copies.
+/// Builds the single HTML file. `site` must not contain precompressed copies.
 pub(crate) fn html(site: &Files, kit: &Kit) -> Done<String> {
     let bundles = kit.single.as_ref().ok_or(
         "this site was built without Node, so it cannot make a single HTML file, only a SCORM package or a zip; \
@@ -43,19 +46,19 @@ pub(crate) fn html(site: &Files, kit: &Kit) -> Done<String> {
     inline.into_page(&page)
 }
 
-/// What goes into the page's HTML.
+/// The resources to inline into the single HTML file.
 struct Inline {
     style: String,
     icon: String,
-    /// JSON.
+    /// The site's files and worker bundles, as JSON.
     data: String,
-    /// They run before the page's own.
+    /// Scripts to insert before the page's own script.
     scripts: Vec<String>,
 }
 
 impl Inline {
     fn into_page(self, page: &str) -> Done<String> {
-        // Browsers hash inline text after they have turned its line ends into `\n`.
+        // Browsers normalise line endings to `\n` before hashing inline content.
         let [mut page, style] = [page, &self.style].map(|text| text.replace("\r\n", "\n"));
         let is_replaced = |tag: &str| REPLACED.iter().any(|start| tag.starts_with(start));
         let replaced = Vec::from_iter(html::tags(&page).filter(|tag| is_replaced(&page[tag.clone()])));
@@ -74,7 +77,7 @@ impl Inline {
             .collect();
         page.insert_str(first, &scripts);
         let hashes = Vec::from_iter(html::inline_scripts(&page).map(html::hash_source)).join(" ");
-        // After the hashes: the block is data, and is not to be allowed as a script.
+        // Insert the data block after hashing, so that the policy does not allow it as a script.
         let data = self.data.replace('<', "\\u003c");
         page.insert_str(first, &format!("<script type=\"application/json\" id=\"files\">{data}</script>\n"));
 

@@ -1,4 +1,4 @@
-//! Packing a made-up site. `tests/browser` opens the real downloads.
+//! Tests packaging with a mock site. The real packages are tested in `tests/browser`.
 
 use std::io::Read as _;
 
@@ -12,7 +12,7 @@ const TITLE: &str = "Q&A </title><script>x()</script> <!-- files --> \u{ffff}";
 const ESCAPED: &str =
     "<title>Q&amp;A &lt;/title&gt;&lt;script&gt;x()&lt;/script&gt; &lt;!-- files --&gt; \u{fffd}</title>";
 
-/// A built site, to which a teacher has added a translation and a lesson.
+/// Creates a mock built site to which a teacher has added a translation and a lesson.
 fn site(single: Option<Bundles>) -> Files {
     let built = ["a.css", "a.wasm", "course.txt", "icon.svg", "index.html", "lessons/ghost.md", kit::FILE];
     let added = [
@@ -113,7 +113,7 @@ fn a_site_says_what_it_cannot_make() {
 
 const HIDDEN_LINK: &str = "<a data-learn hidden>All</a>";
 
-/// The site with the pages of two lessons and their list, and a teacher's own page among them.
+/// Creates a mock site with two static lesson pages, their index, and a teacher's own page.
 fn site_with_pages() -> Files {
     let mut site = site(Some(Bundles::default()));
     let mut kit = Kit::read(&site).unwrap();
@@ -150,7 +150,7 @@ fn an_address_gives_absolute_tags_and_a_sitemap_until_the_site_is_packed_without
         [("", "learn/picture.png"), ("learn/", "picture.png"), ("learn/herd/", "picture.png")]
     {
         let page = site.text(&format!("{folder}{INDEX}")).unwrap();
-        // The front page also answers links to steps and assignments.
+        // The front page has no `og:url`, because it also serves links to steps and assignments.
         let url = page.split("og:url\" content=\"").nth(1).and_then(|rest| rest.split('"').next());
         assert_eq!(url, (!folder.is_empty()).then_some(format!("{base}{folder}").as_str()));
         for tag in [
@@ -209,7 +209,7 @@ fn the_page_of_the_glossary_stays_until_its_file_is_edited() {
     }
 }
 
-/// The pages that links lead to from the front page. It panics at a dead link.
+/// Returns the pages reachable by links from the front page. Panics on a dead link.
 fn crawled(site: &Files) -> Vec<String> {
     let (mut found, mut read) = (vec![String::new()], 0);
     while let Some(folder) = found.get(read).cloned() {

@@ -1,6 +1,7 @@
-//! A static web server on loopback, with live reload. `lightcone serve` and `cargo xtask serve` share it.
+//! A static web server on loopback with live reload, used by `lightcone serve` and `cargo xtask serve`. Bind
+//! a [`Server`] and run it with a [`Site`], which supplies the files.
 //!
-//! It has one small dependency, because xtask compiles it before the first page.
+//! The package has only one small dependency, because xtask must compile it before it can build the page.
 
 // The tests of this package are native. Those for WebAssembly are in `tests/web`.
 #![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
@@ -21,61 +22,63 @@ use std::time::Duration;
 use request::Request;
 use response::Response;
 
-/// How long a connection may be idle. Browsers open connections that they never use.
+/// The timeout for idle connections. Browsers open connections that they never use.
 const IDLE_LIMIT: Duration = Duration::from_secs(60);
 
 /// A file's bytes.
 pub type Content = Cow<'static, [u8]>;
 
-/// The files to serve.
+/// A source of files for the web server.
 pub trait Site: Send + Sync + 'static {
-    /// The file at a relative path. No part of the path is empty or starts with a dot.
+    /// Returns the contents of the file at a relative path, if it exists. The server guarantees that no path
+    /// component is empty or starts with a dot.
     fn file(&self, name: &str) -> Option<Content>;
 
-    /// A number whose change reloads the open pages. With `None`, pages get no reload script.
+    /// Returns the site's current version. Open pages reload when it changes; `None` disables live reload.
     fn version(&self) -> Option<u64>;
 
-    /// Whether the `.br` and `.gz` copies of files are up to date, and may be sent in their place.
+    /// Returns whether the `.br` and `.gz` copies of files are up to date and may be served instead of the
+    /// originals.
     fn is_precompressed(&self) -> bool;
 
-    /// An HTML page that is sent with status 503 in place of every file, while the site is not ready.
+    /// While the site is not ready, returns an HTML page to send with status 503 instead of any file.
     #[doc(hidden)]
     fn placeholder(&self) -> Option<String> {
         None
     }
 }
 
-/// Reads a file below a folder, for [`Site::file`].
+/// Reads the file `name` under `folder`. A helper for implementing [`Site::file`].
 pub fn read(folder: &Path, name: &str) -> Option<Content> {
     std::fs::read(folder.join(name)).ok().map(Cow::Owned)
 }
 
-/// A server that listens, and answers once it is [run](Self::run).
+/// An HTTP server that is bound to a port. It handles requests once [`run`](Self::run) is called.
 pub struct Server {
     listener: TcpListener,
     address: SocketAddr,
 }
 
 impl Server {
-    /// Listens on a port of 127.0.0.1. Port 0 is any free one.
+    /// Listens on `port` of 127.0.0.1. Port 0 picks any free port.
     ///
     /// # Errors
-    /// A sentence for the user, when the port is taken or forbidden.
+    /// Returns a message for the user if the port is in use or not permitted.
     pub fn bind(port: u16) -> Result<Self, String> {
         let failed = |why| format!("cannot serve at port {port} ({why}); choose another with --port");
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).map_err(failed)?;
         Ok(Self { address: listener.local_addr().map_err(failed)?, listener })
     }
 
-    /// The URL of the site's root.
+    /// Returns the URL of the site's root.
     pub fn url(&self) -> String {
         format!("http://{}/", self.address)
     }
 
-    /// Shows the site in the user's browser.
+    /// Opens the site in the user's browser.
     ///
     /// # Errors
-    /// When the system has no program that opens addresses.
+    /// Fails if the system has no program for opening URLs.
     pub fn open_in_browser(&self) -> io::Result<()> {
         let program = match std::env::consts::OS {
             "macos" => "open",
@@ -85,13 +88,13 @@ impl Server {
         Command::new(program).arg(self.url()).stdin(Stdio::null()).spawn().map(drop)
     }
 
-    /// Answers requests until the process ends.
+    /// Serves `site` until the process exits.
     pub fn run(self, site: impl Site) -> ! {
         let site = Arc::new(site);
         loop {
             let Ok((stream, _)) = self.listener.accept() else { continue };
             let site = site.clone();
-            // A client that disconnects early is no error.
+            // Ignore errors, since a client may disconnect early.
             std::thread::spawn(move || answer(&stream, &*site).ok());
         }
     }

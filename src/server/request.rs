@@ -3,15 +3,18 @@
 use std::io::{self, BufRead as _, BufReader, Read};
 use std::net::IpAddr;
 
-/// The limit on a request's head. Cookies of other programs on the same host count towards it.
+/// Maximum size of a request's headers in bytes, including any cookies set by other programs on the same
+/// host.
 const MAX_BYTES: u64 = 1 << 18;
 
-/// What the server needs of a request.
+/// The parts of an HTTP request that the server uses.
 pub(crate) struct Request {
     pub(crate) method: String,
-    /// The file's path below the site's root, or `None` if it is hidden or leads outside.
+    /// The requested file's path relative to the site's root, or `None` if it is invalid, hidden or outside
+    /// the site.
     pub(crate) name: Option<String>,
-    /// Whether a `Host` header names another machine, as after DNS rebinding. Browsers always send that header.
+    /// Whether the `Host` header names a non-loopback host, as in a DNS rebinding attack. Browsers always
+    /// send that header.
     pub(crate) is_foreign: bool,
     accept_encoding: String,
 }
@@ -25,7 +28,7 @@ impl Request {
         };
         let first = next()?;
         let (mut accept_encoding, mut is_foreign) = (String::new(), false);
-        // All headers are read: the browser reports an error if the connection closes before that.
+        // Read all headers, because browsers report an error if the connection closes earlier.
         loop {
             let line = next()?.to_ascii_lowercase();
             if line.is_empty() {
@@ -42,7 +45,7 @@ impl Request {
         Ok(Self { method, name: words.next().and_then(file_name), is_foreign, accept_encoding })
     }
 
-    /// Whether the client names `encoding` without refusing it by `q=0`.
+    /// Returns whether `Accept-Encoding` lists `encoding` without disabling it with `q=0`.
     pub(crate) fn accepts(&self, encoding: &str) -> bool {
         self.accept_encoding.split(',').any(|item| {
             let (name, weight) = item.split_once(';').unwrap_or((item, ""));
@@ -52,7 +55,8 @@ impl Request {
     }
 }
 
-/// Whether a host in small letters is this machine, whatever DNS says. Its port may be any, as behind an SSH tunnel.
+/// Returns whether a lower-case `Host` value is a loopback name or address, without consulting DNS. Any port
+/// is accepted, to support SSH tunnels.
 fn is_loopback(host: &str) -> bool {
     let is_port = |(_, port): &(&str, &str)| port.bytes().all(|it| it.is_ascii_digit());
     let name = host.rsplit_once(':').filter(is_port).map_or(host, |(name, _)| name);

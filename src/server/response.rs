@@ -6,10 +6,11 @@ use std::path::Path;
 use crate::request::Request;
 use crate::{Content, Site};
 
-/// The live reload script. It is a file of its own because a release's content policy forbids inline scripts.
+/// The live reload script. It is served as a separate file, because a release's Content Security Policy
+/// forbids inline scripts.
 const RELOAD: &str = include_str!("reload.js");
 
-/// Content encodings and the extensions of their files, best first.
+/// The supported content encodings and their file extensions, in order of preference.
 const ENCODINGS: [(&str, &str); 2] = [("br", "br"), ("gzip", "gz")];
 
 const PLAIN_TEXT: &str = "text/plain; charset=utf-8";
@@ -40,7 +41,7 @@ impl Response {
         let found =
             |encoding, content| Self { status: "200 OK", media_type: media_type(name), encoding, content };
         let is_for_reload = ["reload.js", "reload"].contains(&name);
-        // Read before the content, so that a change in between reloads the page.
+        // Read the version before the content, so that a change in between triggers a reload.
         let version = if is_for_reload || name == "index.html" { site.version() } else { None };
         if !is_for_reload && let Some(mut page) = site.placeholder() {
             if let Some(version) = version {
@@ -83,13 +84,14 @@ impl Response {
     }
 }
 
-/// The page carries its version, so that a change during its loading is not missed.
+/// Injects the live reload script into `page`. The tag includes the current version, so that changes made
+/// while the page loads are not missed.
 fn with_reload(page: &str, version: u64) -> String {
     let (before, after) = page.split_at(page.rfind("</body>").unwrap_or(page.len()));
     format!("{before}<script src=\"reload.js\" data-version=\"{version}\"></script>{after}")
 }
 
-/// The content type by the name's extension, in any capitals.
+/// Returns the MIME type for a file name's extension, ignoring case.
 fn media_type(name: &str) -> String {
     match mime_guess::from_path(name).first_raw() {
         // Some browsers would download a lesson instead of showing it.

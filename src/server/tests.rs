@@ -1,10 +1,10 @@
-//! The server over a real connection.
+//! Tests the server over a real TCP connection.
 
 use std::io::{Read as _, Write as _};
 
 use super::*;
 
-/// Has every file but `b.wasm.*`, with its name as the content.
+/// A mock site in which every file except `b.wasm.*` exists and contains its own name.
 struct Echo {
     version: Option<u64>,
     is_precompressed: bool,

@@ -1,13 +1,13 @@
-//! A file of texts as a hash table that is built and read at compile time.
+//! A hash table of strings that is built and queried at compile time.
 
-/// A name and its text.
+/// A catalogue entry, as (key, text).
 type Entry = (&'static str, &'static str);
 
-/// The texts of a package, made by [`catalogue!`](crate::catalogue!).
+/// A package's user-facing strings, indexed by key. Created with [`catalogue!`](crate::catalogue!).
 #[derive(Clone, Copy, Debug)]
 pub struct Catalogue(#[doc(hidden)] pub &'static [Option<Entry>]);
 
-/// Makes a [`Catalogue`] of a file's content. A name that stands twice does not compile.
+/// Builds a [`Catalogue`] from the contents of a string file. A duplicate key is a compile error.
 #[macro_export]
 macro_rules! catalogue {
     ($file:expr) => {{
@@ -17,7 +17,7 @@ macro_rules! catalogue {
 }
 
 impl Catalogue {
-    /// The text of this name.
+    /// Returns the string with the key `name`, if any.
     pub const fn find(self, name: &str) -> Option<&'static str> {
         match self.0[slot(self.0, name)] {
             Some((_, text)) => Some(text),
@@ -25,15 +25,15 @@ impl Catalogue {
         }
     }
 
-    /// The text of this name, for constants.
+    /// Returns the string with the key `name`, for use in constants.
     ///
     /// # Panics
-    /// When there is none, so that the constant does not compile.
+    /// If the key does not exist. In a constant, this is a compile error.
     pub const fn text(self, name: &str) -> &'static str {
         self.find(name).expect("the package's `words.txt` has no text of this name")
     }
 
-    /// Enough slots for a file. Lines average over 40 bytes, so the table stays sparse.
+    /// Returns the hash table size for a string file. Lines average over 40 bytes, so the table stays sparse.
     #[doc(hidden)]
     pub const fn slots(file: &str) -> usize {
         file.len() / 16 + 16
@@ -73,7 +73,7 @@ impl Catalogue {
     }
 }
 
-/// FNV-1a.
+/// Computes the 32-bit FNV-1a hash of `name`.
 pub(crate) const fn hash(name: &str) -> u32 {
     let (mut hash, mut rest) = (0x811c_9dc5_u32, name.as_bytes());
     while let [byte, more @ ..] = rest {
@@ -82,7 +82,7 @@ pub(crate) const fn hash(name: &str) -> u32 {
     hash
 }
 
-/// The slot that holds a name, or the free one where it belongs, by linear probing.
+/// Finds the slot that holds the key `name`, or the empty slot where it would go, by linear probing.
 const fn slot(table: &[Option<Entry>], name: &str) -> usize {
     let mut at = hash(name) as usize % table.len();
     while let Some((there, _)) = table[at]
@@ -102,7 +102,7 @@ const fn is_equal(mut one: &[u8], mut other: &[u8]) -> bool {
     one.is_empty() && other.is_empty()
 }
 
-/// The text before and after the first `separator`; all of it and nothing if there is none.
+/// Splits `text` at the first `separator`. If there is none, the second part is empty.
 const fn split(text: &str, separator: u8) -> (&str, &str) {
     let mut rest = text.as_bytes();
     while let [byte, more @ ..] = rest {

@@ -1,16 +1,17 @@
-//! Keeps the control characters of a foreign text out of terminals and exported files.
+//! Sanitises control characters in untrusted text before it reaches a terminal or an exported file.
 
 use std::borrow::Cow;
 use std::io::{self, Write};
 
-/// Whether a character can steer a terminal, break a line or reorder the text around it: C0, DEL, C1, the line and paragraph
-/// separators, and Unicode's `Bidi_Control`.
+/// Returns whether a character can control a terminal, break a line or reorder surrounding text. This covers
+/// C0, DEL, C1, the line and paragraph separators, and Unicode's `Bidi_Control`.
 pub fn is_control(letter: char) -> bool {
     letter.is_control()
         || matches!(letter, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
-/// A text for one line: a blank for each tab or line break, and U+FFFD for other controls. It keeps its number of characters.
+/// Makes `text` safe to print on one line: tabs and line breaks become spaces, and other control characters
+/// become U+FFFD. The number of characters is unchanged.
 pub fn printable(text: &str) -> Cow<'_, str> {
     if !text.contains(is_control) {
         return Cow::Borrowed(text);
@@ -23,9 +24,10 @@ pub fn printable(text: &str) -> Cow<'_, str> {
     Cow::Owned(text.chars().map(replace).collect())
 }
 
-/// A writer that spells controls other than tab and line feed as `\u001b`. A person can read that, and JSON keeps its value.
+/// A writer that escapes control characters other than tab and line feed, in the form `\u001b`. The result is
+/// readable, and JSON keeps its meaning.
 ///
-/// Each write must hold whole characters, as those of `write!` and of `serde_json` do.
+/// Each write must contain only whole characters, which is true for `write!` and `serde_json`.
 #[derive(Debug)]
 pub struct Escaping<W>(pub W);
 

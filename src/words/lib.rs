@@ -1,11 +1,11 @@
-//! Looks up the texts that a learner reads, by name. This package holds no texts itself.
+//! Looks up and translates user-facing strings by key. This package contains no strings itself.
 //!
-//! A file of texts has one `name: text` a line, and `#` for comments. Each package compiles in its own `words.txt`, so a
-//! changed word rebuilds that package and its dependents only. The page's own texts, `www/words/en.txt`, are [`load`]ed at
-//! run time.
+//! A string file has one `key: text` entry per line, and `#` starts a comment line. Each package embeds its
+//! own `words.txt` as a [`Catalogue`] and reads it with [`say!`], so changing a string rebuilds only that
+//! package and its dependents. The page's own strings, in `www/words/en.txt`, are [`load`]ed at run time.
 //!
-//! A [translation](install_translation) replaces texts at run time. `docs/languages.md` lists what stays in the source, in
-//! English.
+//! A [translation](install_translation) replaces strings at run time. `docs/languages.md` lists the strings
+//! that stay in English in the source code.
 
 // The tests of this package are native. Those for WebAssembly are in `tests/web`.
 #![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
@@ -24,22 +24,23 @@ pub use translation::{
     translate, translate_formatted, translate_tagged,
 };
 
-/// The names and texts of a file, in its order.
+/// Parses a string file into (key, text) pairs, in file order.
 pub fn entries(file: &str) -> impl Iterator<Item = (&str, &str)> {
     file.lines().filter(|line| !line.starts_with('#')).filter_map(|line| line.split_once(": "))
 }
 
-/// A text with its placeholders filled in.
+/// Replaces each `{name}` placeholder in `text` with its value from `with`.
 pub fn fill(text: &str, with: &[(&str, &str)]) -> String {
     filled(text, with)
 }
 
-/// [`fill`] with any printable values. It allocates no string for a value, since the judge calls it in every run.
+/// Fills placeholders like [`fill`], with any `Display` values. Avoids allocating a string per value, because
+/// the judge calls this in every run.
 pub fn fill_with(text: &str, with: &[(&str, &dyn Display)]) -> String {
     filled(text, with)
 }
 
-/// [`fill_with`] for the translation of a text.
+/// Translates `english`, then fills its placeholders like [`fill_with`].
 #[doc(hidden)]
 pub fn fill_translated(english: &'static str, tag: u16, with: &[(&str, &dyn Display)]) -> String {
     filled(translate_tagged(english, tag), with)
@@ -63,12 +64,15 @@ fn filled(text: &str, with: &[(&str, impl Display)]) -> String {
     told
 }
 
-/// A text from the calling package's [`Catalogue`], `crate::WORDS`. An unknown name does not compile.
+/// Looks up a string in the calling package's [`Catalogue`], `crate::WORDS`. An unknown key is a compile
+/// error.
 ///
-/// `say!("lesson.step", n = at + 1, all)` is a translated `String` with the placeholders filled in.
+/// With arguments, as in `say!("lesson.step", n = at + 1, all)`, returns a translated `String` with the
+/// placeholders filled in.
 ///
-/// `say!("run.step")` is `crate::plain_text!`, which each package imports: [`translated!`] where texts are made for the
-/// screen, and [`english!`] where most stand in statics.
+/// Without arguments, `say!("run.step")` expands to `crate::plain_text!`. Each package imports a macro under
+/// that name: [`translated!`] if it produces strings for display, or [`english!`] if most of its strings are
+/// stored in statics.
 #[macro_export]
 #[expect(clippy::crate_in_macro_def, reason = "each package chooses for itself")]
 macro_rules! say {
@@ -84,13 +88,14 @@ macro_rules! say {
     };
 }
 
-/// The English text of a name, as a constant. Code that shows it calls [`translate`].
+/// Expands to the English string for a key, as a constant. Code that displays the string must call
+/// [`translate`].
 #[macro_export]
 #[expect(clippy::crate_in_macro_def, reason = "each package has its own catalogue")]
 macro_rules! english {
     ($name:literal) => {
         const {
-            // A copy: a slice would bring the whole file into the program.
+            // Copy the text, because a slice would link the whole file into the binary.
             const TEXT: &[u8] = crate::WORDS.text($name).as_bytes();
             const COPY: &[u8; TEXT.len()] = &$crate::Catalogue::copy(TEXT);
             $crate::Catalogue::as_str(COPY)
@@ -98,7 +103,7 @@ macro_rules! english {
     };
 }
 
-/// The text of a name in the language in use.
+/// Returns the string for a key in the current language.
 #[macro_export]
 macro_rules! translated {
     ($name:literal) => {
@@ -106,7 +111,8 @@ macro_rules! translated {
     };
 }
 
-/// [`fill_with`] with placeholders written as `name = value`, or as `name` for a variable of that name.
+/// Calls [`fill_with`] with arguments written as `name = value`, or just `name` to use the variable of that
+/// name.
 #[macro_export]
 macro_rules! fill_parts {
     (@value $part:ident) => { $part };
@@ -132,7 +138,7 @@ mod tests {
         const STEP: &str = say!("step");
         assert_eq!(STEP, "Step");
         assert_eq!(crate::WORDS.find("# a"), None);
-        // A value that looks like a placeholder stays as it is.
+        // A value that looks like a placeholder is not expanded.
         let (happened, branch) = ("{branch} {", 1);
         assert_eq!(say!("branch", happened, branch = branch + 1), "Branch 2: {branch} {");
     }

@@ -1,16 +1,16 @@
-//! The texts that are loaded at run time: the page's own, and titles that a site replaces.
+//! Strings loaded at run time: the page's own strings, and any titles that a site overrides.
 
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
 static TEXTS: OnceLock<BTreeMap<&str, &str>> = OnceLock::new();
 
-/// Loads a file of texts for the life of the program. Only the first call counts.
+/// Loads a string file for the lifetime of the program. Calls after the first have no effect.
 pub fn load(file: String) {
     TEXTS.get_or_init(|| crate::entries(file.leak()).collect());
 }
 
-/// The translation of the text of this name, or else the loaded text.
+/// Returns the translation for the key `name`, falling back to the string loaded at run time.
 ///
 /// ```
 /// lightcone_words::load("scene.thruster: Ein Befehl, zwei Zündungen".to_owned());
