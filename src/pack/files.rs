@@ -85,7 +85,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_follow_content() {
+    fn file_name_contains_the_content_hash() {
         // The first bytes of SHA-256("abc"), from FIPS 180-4's example.
         assert_eq!(Files::default().put_by_content("a", "js", b"abc".to_vec()), "a-ba7816bf8f01cfea.js");
     }

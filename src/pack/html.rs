@@ -76,7 +76,7 @@ mod tests {
     const PAGE: &str = "<head><meta charset=\"utf-8\"><link rel=\"icon\" href=\"i.svg\"></head>";
 
     #[test]
-    fn the_policy_follows_the_character_set() {
+    fn head_elements_are_inserted_after_the_charset() {
         let page = put_into_head(PAGE, "<meta x>").unwrap();
         assert!(page.starts_with("<head><meta charset=\"utf-8\">\n<meta x><link"), "{page}");
         assert_eq!(put_into_head("<p>no head", "<meta x>"), None);

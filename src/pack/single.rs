@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn the_file_names_no_other_and_allows_only_its_own_scripts() {
+    fn single_file_is_self_contained_and_allows_only_its_own_scripts() {
         let page = "<head><meta charset=\"utf-8\"><meta http-equiv=\"Content-Security-Policy\" content=\"'self'\">\
             <link rel=\"stylesheet\" href=\"./a.css\"></head><body><script>last()</script></body>";
         let page = inline().into_page(page).unwrap();
@@ -119,7 +119,7 @@ mod tests {
     }
 
     #[test]
-    fn a_script_from_another_file_is_refused() {
+    fn external_script_is_rejected() {
         let refused = inline().into_page("<head></head><script src=\"a.js\"></script>").unwrap_err();
         assert!(refused.contains("another file"), "{refused}");
     }

@@ -59,7 +59,7 @@ fn names(files: &Files) -> String {
 }
 
 #[test]
-fn without_a_course_added_files_are_packed_and_only_code_keeps_its_compressed_copies() {
+fn packing_keeps_added_files_and_precompressed_code_only() {
     let zip = unzip(pack(site(None), None, Format::Zip, MODIFIED, None));
     let all = "a.css a.wasm a.wasm.br course.txt icon.svg index.html languages/de/course.txt languages/de/words.txt \
                lessons/Exam ü.md lessons/ghost.md pack.json";
@@ -72,7 +72,7 @@ fn without_a_course_added_files_are_packed_and_only_code_keeps_its_compressed_co
 }
 
 #[test]
-fn a_course_replaces_the_list_and_the_own_lessons_of_the_one_before() {
+fn new_course_replaces_the_previous_course_and_its_lessons() {
     let first = unzip(pack(site(None), Some(&course("week-1")), Format::Zip, MODIFIED, None));
     let second = unzip(pack(first, Some(&course("week-2")), Format::Zip, MODIFIED, None));
     let all = "a.css a.wasm a.wasm.br course.txt icon.svg index.html languages/de/words.txt lessons/ghost.md \
@@ -83,7 +83,7 @@ fn a_course_replaces_the_list_and_the_own_lessons_of_the_one_before() {
 }
 
 #[test]
-fn a_teachers_text_stays_text() {
+fn course_text_is_escaped_and_invalid_ids_are_rejected() {
     let scorm = unzip(pack(site(None), Some(&course("a")), Format::Scorm, MODIFIED, None));
     let html =
         pack(site(Some(Bundles::default())), Some(&course("a")), Format::Html, MODIFIED, None).unwrap();
@@ -104,7 +104,7 @@ fn a_teachers_text_stays_text() {
 }
 
 #[test]
-fn a_site_says_what_it_cannot_make() {
+fn missing_bundles_or_manifest_give_clear_errors() {
     assert!(pack(site(None), None, Format::Html, MODIFIED, None).unwrap_err().contains("built without Node"));
     let mut old = site(None);
     old.0.remove(kit::FILE);
@@ -143,7 +143,7 @@ fn hosted(site: Files, course: Option<&Course>, base: Option<&str>) -> Files {
 }
 
 #[test]
-fn an_address_gives_absolute_tags_and_a_sitemap_until_the_site_is_packed_without_one() {
+fn base_url_adds_absolute_tags_and_a_sitemap_reversibly() {
     let site = hosted(site_with_pages(), None, Some("https://a.example/q&a"));
     let base = "https://a.example/q&amp;a/";
     for (folder, picture) in
@@ -178,7 +178,7 @@ fn an_address_gives_absolute_tags_and_a_sitemap_until_the_site_is_packed_without
 }
 
 #[test]
-fn a_course_has_its_title_in_the_tags_and_no_page_of_a_lesson_that_it_replaces() {
+fn course_sets_preview_title_and_removes_stale_lesson_pages() {
     let course = Course { title: "\"Q\" & <A>".to_owned(), ..course("ghost") };
     let site = hosted(site_with_pages(), Some(&course), Some("http://localhost:8000"));
     let page = site.text(INDEX).unwrap();
@@ -196,7 +196,7 @@ fn a_course_has_its_title_in_the_tags_and_no_page_of_a_lesson_that_it_replaces()
 }
 
 #[test]
-fn the_page_of_the_glossary_stays_until_its_file_is_edited() {
+fn glossary_page_is_removed_when_its_source_changes() {
     for (text, stays) in [("terms", true), ("edited", false)] {
         let mut site = site_with_pages();
         let head = format!(
@@ -232,7 +232,7 @@ fn crawled(site: &Files) -> Vec<String> {
 }
 
 #[test]
-fn links_lead_from_the_front_page_to_every_page_that_a_download_has_and_to_no_other() {
+fn generated_pages_are_reachable_without_dead_links() {
     let site = hosted(site_with_pages(), None, None);
     assert_eq!(crawled(&site), ["", "learn/", "learn/ghost/", "learn/herd/"]);
     assert!(site.text("learn/herd/index.html").unwrap().contains("<a data-learn href=\"../\">"));
@@ -256,7 +256,7 @@ fn links_lead_from_the_front_page_to_every_page_that_a_download_has_and_to_no_ot
 }
 
 #[test]
-fn the_single_file_and_the_scorm_package_are_the_same_with_and_without_pages_and_an_address() {
+fn html_and_scorm_ignore_lesson_pages_and_base_url() {
     let base = "https://a.example".parse().unwrap();
     let with = hosted(site_with_pages(), None, Some("https://b.example"));
     let mut without = site_with_pages();
@@ -269,7 +269,7 @@ fn the_single_file_and_the_scorm_package_are_the_same_with_and_without_pages_and
 }
 
 #[test]
-fn a_bad_address_is_refused_with_its_fault_and_an_example() {
+fn invalid_base_url_error_gives_a_reason_and_an_example() {
     for (address, fault) in [
         ("", "does not begin"),
         ("example.org/course", "does not begin"),
@@ -288,7 +288,7 @@ fn a_bad_address_is_refused_with_its_fault_and_an_example() {
 }
 
 #[test]
-fn the_page_of_a_puzzle_stays_until_its_lesson_is_replaced() {
+fn puzzle_page_is_removed_when_its_lesson_changes() {
     for (replaced, stays) in [("herd", true), ("ghost", false)] {
         let (mut site, name) = (site_with_pages(), "learn/step-oven/index.html");
         let page = site.text("learn/ghost/index.html").unwrap();

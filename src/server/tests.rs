@@ -41,7 +41,7 @@ fn ask(address: SocketAddr, request: &str, accepted: &str) -> String {
 }
 
 #[test]
-fn it_serves_the_best_accepted_copy_and_keeps_the_reload_script() {
+fn negotiates_content_encoding_and_injects_the_reload_script() {
     let server = start(Some(7), true);
     for (path, accepted, file, encoding) in [
         ("/a.wasm?1", "gzip, deflate, br, zstd", "a.wasm.br", Some("br")),
@@ -61,7 +61,7 @@ fn it_serves_the_best_accepted_copy_and_keeps_the_reload_script() {
 }
 
 #[test]
-fn a_site_without_a_version_or_compressed_copies_is_served_as_it_is() {
+fn files_are_unmodified_without_live_reload_or_precompression() {
     let server = start(None, false);
     for (path, file) in [("/?a", "index.html"), ("/a/", "a/index.html"), ("/%C3%A4%20b.md", "ä b.md")] {
         let answer = ask(server, &format!("GET {path}"), "br");

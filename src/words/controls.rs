@@ -61,12 +61,12 @@ mod tests {
     const TEXT: &str = "é\u{1b}[1m\t\u{7f}\u{9b}\n\u{202e}👩\u{200d}🔧";
 
     #[test]
-    fn controls_are_replaced_and_joiners_stay() {
+    fn printable_replaces_control_characters_but_keeps_joiners() {
         assert_eq!(printable(TEXT), "é\u{fffd}[1m \u{fffd}\u{fffd} \u{fffd}👩\u{200d}🔧");
     }
 
     #[test]
-    fn controls_are_written_as_json_escapes_them() {
+    fn control_characters_are_written_as_json_escapes() {
         let mut out = Escaping(Vec::new());
         out.write_all(TEXT.as_bytes()).expect("memory");
         assert_eq!(out.0, "é\\u001b[1m\t\\u007f\\u009b\n\\u202e👩\u{200d}🔧".as_bytes());
