@@ -1,5 +1,5 @@
-//! Every right solution passes, every mistake is answered by a run as small as it can be, and `rustc` says the same of
-//! each file as the interpreter.
+//! Tests that every correct solution passes, that every wrong one gets a minimal counterexample, and that the
+//! interpreter agrees with `rustc` on all of them.
 
 mod compiled;
 mod reports;
@@ -8,20 +8,21 @@ use lightcone_interpreter::{Program, Value};
 
 use crate::{ALL, Exercise, SEEDS, Verdict};
 
-/// What stands in a given text where something is missing.
+/// The placeholder macro call that marks missing parts of the starter code.
 const GAP: &str = concat!("to", "do!()");
 
-/// A text below `exercises/`, with its title.
+/// A sample solution from `exercises/`, with its title.
 struct Written {
     title: String,
     text: String,
 }
 
-/// What stands in a file of solutions, each below a line `//// title`.
+/// Loads the sample solutions in `file`, each of which starts with a `//// title` line.
 ///
-/// A text without `struct` fills the gaps of the given text, one after the other, with `--` between.
+/// A solution without a `struct` consists of snippets separated by `--`, which fill the starter code's
+/// placeholders in order.
 fn written(exercise: &Exercise, file: &str) -> Vec<Written> {
-    // The manifest is this package's, or that of `tests/units`.
+    // This path must work from this package and from `tests/units`.
     let path = format!("{}/../../src/judge/exercises/{}/{file}.txt", env!("CARGO_MANIFEST_DIR"), exercise.id);
     let all = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
     let parts = all.split("//// ").skip(1).map(|part| {
@@ -38,7 +39,7 @@ fn written(exercise: &Exercise, file: &str) -> Vec<Written> {
 }
 
 #[test]
-fn titles_are_those_of_the_exercises() {
+fn title_list_matches_the_exercises() {
     assert_eq!(ALL.map(|exercise| (exercise.id, exercise.title)), crate::TITLES);
 }
 
@@ -46,9 +47,9 @@ fn run_in_lines(run: &crate::Run) -> String {
     run.lines().iter().map(|line| format!("  {} {} {}\n", line.node, line.what, line.stamp)).collect()
 }
 
-/// What a storage that looks at tokens of writes answers, by hand.
+/// Compares the model solution's decisions on fencing tokens with explicit expected values.
 #[test]
-fn the_storage_takes_writes_by_their_tokens() {
+fn model_storage_rejects_only_stale_tokens() {
     let program = Program::read(crate::lease::LEASE.solution).expect("the solution can be read");
     let cases: [(&[u64], &[bool]); 6] = [
         (&[33, 34], &[true, true]),
@@ -69,10 +70,11 @@ fn the_storage_takes_writes_by_their_tokens() {
     }
 }
 
-/// A right solution with long loops is tried as often as there is time for, or refused with what it took and what there is.
+/// A correct but slow solution is either tested with as many runs as the budget allows, or rejected with its
+/// step count and the limit.
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
-fn long_loops_are_judged_or_refused_by_name() {
+fn slow_solutions_pass_or_report_the_step_budget() {
     let long = "{ let mut sum = 0_u64; for i in 0..9_000 { sum += i; }";
     for (id, name) in [
         ("lamport", "tick(&mut self) -> u64"),
@@ -97,9 +99,9 @@ fn long_loops_are_judged_or_refused_by_name() {
     }
 }
 
-/// Learners give the parts of a message names, and count nodes from 1.
+/// Covers two common learner mistakes: giving `Message` named fields, and numbering nodes from 1.
 #[test]
-fn what_was_given_is_told_in_full() {
+fn errors_explain_the_expected_message_type_and_node_numbering() {
     let elector = Exercise::find("elector").expect("it is there");
     let named = elector.solution.replace("Ask(u64)", "Ask { term: u64 }");
     let named =
@@ -111,18 +113,18 @@ fn what_was_given_is_told_in_full() {
     assert!(broken.why.ends_with("the last one, S2, is node 1."), "{}", broken.why);
 }
 
-/// The learner's `usize` has 64 bits, also where the host's has 32.
+/// An interpreted `usize` has 64 bits even on a 32-bit host.
 #[test]
-fn a_node_that_is_not_there_is_named_by_its_full_number() {
+fn invalid_node_index_is_reported_without_truncation() {
     let elector = Exercise::find("elector").expect("it is there");
     let text = elector.given.replacen(GAP, "net.send(1 << 40, Message::Ask(1));", 1);
     let Verdict::Broken(broken) = elector.judge(&text, SEEDS) else { panic!("it passes") };
     assert!(broken.why.contains("node 1099511627776,"), "{}", broken.why);
 }
 
-/// A loop that comes to no end for larger numbers alone is no long loop.
+/// A loop that is infinite only for larger inputs must count as a failure, not as a slow solution.
 #[test]
-fn a_loop_without_end_is_found_where_numbers_are_larger() {
+fn infinite_loop_on_large_timestamps_is_detected() {
     let lamport = Exercise::find("lamport").expect("it is there");
     let merge = "fn merge(&mut self, seen: u64) -> u64 {";
     let text = lamport.solution.replace(merge, &format!("{merge} while seen > 20 {{}}"));
@@ -131,9 +133,9 @@ fn a_loop_without_end_is_found_where_numbers_are_larger() {
     assert!(broken.why.contains("still running after 100000 steps"), "{}", broken.why);
 }
 
-/// Large numbers are brought by a peer or counted by the bus: nobody is called 65,536 times for them.
+/// The judge injects large counters directly instead of calling the solution 65,536 times.
 #[test]
-fn counts_of_two_bytes_are_caught_in_few_steps() {
+fn sixteen_bit_overflow_is_detected_in_few_steps() {
     for (id, title) in [
         ("causal", "compares counts of two bytes"),
         ("elector", "terms of two bytes"),
@@ -149,7 +151,7 @@ fn counts_of_two_bytes_are_caught_in_few_steps() {
 
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
-fn right_solutions_pass() {
+fn correct_solutions_pass() {
     let mut failed = Vec::new();
     for exercise in ALL {
         let reference = Written { title: "solution".to_owned(), text: exercise.solution.to_owned() };
@@ -166,7 +168,7 @@ fn right_solutions_pass() {
 }
 
 #[test]
-fn mistakes_are_answered_by_the_smallest_run() {
+fn wrong_solutions_get_minimal_counterexamples() {
     let mut failed = Vec::new();
     for exercise in ALL {
         let all = written(exercise, "wrong");

@@ -1,10 +1,10 @@
-//! The server over a real connection.
+//! Tests the server over a real TCP connection.
 
 use std::io::{Read as _, Write as _};
 
 use super::*;
 
-/// Has every file but `b.wasm.*`, with its name as the content.
+/// A mock site in which every file except `b.wasm.*` exists and contains its own name.
 struct Echo {
     version: Option<u64>,
     is_precompressed: bool,
@@ -41,7 +41,7 @@ fn ask(address: SocketAddr, request: &str, accepted: &str) -> String {
 }
 
 #[test]
-fn it_serves_the_best_accepted_copy_and_keeps_the_reload_script() {
+fn negotiates_content_encoding_and_injects_the_reload_script() {
     let server = start(Some(7), true);
     for (path, accepted, file, encoding) in [
         ("/a.wasm?1", "gzip, deflate, br, zstd", "a.wasm.br", Some("br")),
@@ -61,7 +61,7 @@ fn it_serves_the_best_accepted_copy_and_keeps_the_reload_script() {
 }
 
 #[test]
-fn a_site_without_a_version_or_compressed_copies_is_served_as_it_is() {
+fn files_are_unmodified_without_live_reload_or_precompression() {
     let server = start(None, false);
     for (path, file) in [("/?a", "index.html"), ("/a/", "a/index.html"), ("/%C3%A4%20b.md", "ä b.md")] {
         let answer = ask(server, &format!("GET {path}"), "br");

@@ -1,4 +1,5 @@
-//! What users stored: links, sessions, exported runs, progress, exercise texts and figures.
+//! Checks that data stored by users still loads: links, sessions, exported runs, progress, exercise solutions
+//! and figures.
 
 use lightcone::app::{self, Link, Model, Msg, Progress, judged, sketch};
 use lightcone::base::Duration;
@@ -8,10 +9,10 @@ use serde_json::Value;
 use crate::fixture::{assert_contains, lines, lines_since, run, since, split, text};
 use crate::state::describe;
 
-/// The releases that added to the acts of a tape or to the format of an exported run.
+/// The releases that added `Act` variants or extended the format of exported runs.
 const WITH_TAPE_AND_RUN: [&str; 4] = ["a3efe764", "a87a7fd8", "448f7403", "2acc4a78"];
 
-/// Opens a link that must open without a notice.
+/// Opens a link and asserts that no notice is shown.
 pub fn open(link: &str) -> Model {
     let model = Model::open(Link::parse(link).unwrap_or_else(|bad| panic!("{link}: {bad}")));
     assert!(model.notices.is_empty(), "{link}: {:?}", model.notices);
@@ -19,7 +20,7 @@ pub fn open(link: &str) -> Model {
 }
 
 #[test]
-fn golden_links_repeat_their_hash() {
+fn golden_links_reproduce_their_hash() {
     for line in lines_since("a3efe764", "golden-links.txt") {
         let [hash, link] = split(&line);
         assert_eq!(open(link).trace().hash().to_string(), hash, "{link}");
@@ -35,7 +36,7 @@ fn links_open_with_their_settings_tape_and_view() {
 }
 
 #[test]
-fn every_act_on_the_tape_of_a_link_keeps_its_meaning() {
+fn acts_in_released_links_decode_unchanged() {
     for release in WITH_TAPE_AND_RUN {
         let lines = lines(&format!("{release}/tape.txt"));
         let now = run(&format!("run --link {} --turns 0 --json", lines[0])).json();
@@ -53,7 +54,8 @@ fn sessions_open_where_they_were_left() {
     check_sessions("a3efe764/sessions.txt", app::restore_first_release);
 }
 
-/// Restores each session of a fixture, and then goes back to the scene that was left in it, if there is one.
+/// Restores each session in a fixture and checks its state. If the session also saved a previously visited
+/// scene, switches to that scene and checks it too.
 fn check_sessions(fixture: &str, restore: fn(&str) -> Result<Model, app::BadSession>) {
     for line in lines(fixture) {
         let [session, states] = split(&line);
@@ -72,7 +74,7 @@ fn check_sessions(fixture: &str, restore: fn(&str) -> Result<Model, app::BadSess
 }
 
 #[test]
-fn an_exported_run_is_read_back_whole() {
+fn exported_run_imports_without_loss() {
     for release in WITH_TAPE_AND_RUN {
         let stored: Value = serde_json::from_str(&text(&format!("{release}/run.json"))).expect("JSON");
         let read = run(&format!("import @{release}/run.json --run OUT")).json();
@@ -92,7 +94,7 @@ fn progress_keeps_the_step_and_the_answers() {
 }
 
 #[test]
-fn exercise_texts_open_and_still_solve_their_exercise() {
+fn released_exercise_solutions_load_and_still_pass() {
     for line in lines("a87a7fd8/exercise-links.txt") {
         let [file, link] = split(&line);
         let id = file.trim_start_matches("exercises/").trim_end_matches(".txt");

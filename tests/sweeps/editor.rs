@@ -1,4 +1,4 @@
-//! The editor of figures under random gestures and random edits.
+//! Tests the figure editor with random gestures and edits.
 
 #[path = "../system/editor/figures.rs"]
 mod figures;
@@ -10,7 +10,7 @@ use lightcone_diagram::lettered::{Gesture, Position, Viewport};
 use figures::{Dice, guide};
 
 #[test]
-fn random_gestures_on_every_figure_of_the_guide_are_undone_and_redone() {
+fn random_gestures_can_be_undone_and_redone() {
     for (seed, source) in (0..).zip(guide().repeat(4)) {
         let (mut dice, mut editor) = (Dice::new(seed), Editor::new(source, Stamps::Vector));
         for _ in 0..120 {
@@ -34,7 +34,8 @@ fn random_gestures_on_every_figure_of_the_guide_are_undone_and_redone() {
             {
                 editor.gesture(gesture);
                 editor.diagram().lay_out(&Viewport::new(370.0, 600.0)).draw();
-                // The reader refuses only what an outage or a pause forbids: anything else is a misprinted source.
+                // The parser may only reject an edit because of a crash or a pause. Any other rejection means
+                // that the editor generated invalid source.
                 let caption = editor.caption().0;
                 assert!(
                     !caption.contains("not possible")

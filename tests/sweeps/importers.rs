@@ -1,5 +1,6 @@
-//! Large logs: expressions that would take for ever elsewhere, lines without an end, JSON without a bottom, and whatever
-//! exceeds a limit. Each is read or refused in one sentence, at a cost in proportion to its size.
+//! Tests the importers on pathological input: regexes prone to catastrophic backtracking, very long lines,
+//! deeply nested JSON, and logs that exceed a limit. Each must be parsed or rejected with a one-sentence
+//! error, at a cost proportional to its size.
 
 #[path = "../system/importers/cost.rs"]
 mod cost;
@@ -13,7 +14,7 @@ use lightcone_import::limits::*;
 use cost::{MAX_FACTOR, measured};
 use soundness::{hold, read};
 
-/// Reads a log that is large or nasty, at a cost in proportion to its size.
+/// Imports a log and asserts that the cost is proportional to its size.
 fn read_bounded(log: &str, options: &Options) -> Result<Import, String> {
     cost::bounded(log.len(), || read(log.as_bytes(), options))
 }
@@ -22,11 +23,11 @@ fn parser(parser: &str) -> Options {
     Options { parser: Some(parser.to_owned()), ..Options::default() }
 }
 
-/// Bytes of a long line.
+/// The length of a very long log line, in bytes.
 const LARGE: usize = 1 << 20;
 
 #[test]
-fn expressions_that_would_take_for_ever_take_a_moment() {
+fn pathological_regexes_have_linear_cost() {
     let log = format!("{}!\n", "a".repeat(3_000_000));
     for catastrophe in [
         "(?<host>(a+)+) (?<clock>{.*})(?<event>)",
@@ -42,7 +43,7 @@ fn expressions_that_would_take_for_ever_take_a_moment() {
 }
 
 #[test]
-fn a_line_without_an_end_takes_a_moment() {
+fn very_long_lines_have_linear_cost() {
     for part in
         ["a", " {", "{\"a\":1,", "\"", "\\", "[", "{\"a\":", "a {\"a\":1} ", "State 1: <", "/\\ x = (", "1 "]
     {
@@ -51,14 +52,14 @@ fn a_line_without_an_end_takes_a_moment() {
         let header = format!("(?<host>\\S*) (?<clock>{{.*}})x(?<event>.*)\n\n{line}");
         hold(&read_bounded(&header, &Options::default()));
     }
-    // One good event behind it is still found.
+    // A valid event after the long line is still found.
     let log = format!("{}\na {{\"a\":1}}\nx\n", "z".repeat(LARGE));
     let found = read_bounded(&log, &Options::default()).expect("one event");
     assert_eq!((found.executions[0].trace.len(), found.executions[0].remarks.unread.count), (1, 1));
 }
 
 #[test]
-fn json_without_a_bottom_takes_a_moment() {
+fn deeply_nested_json_has_linear_cost() {
     let deep = 1_000_000;
     let (open, close) = ("[".repeat(deep), "]".repeat(deep));
     let objects = "{\"a\":".repeat(deep);
@@ -77,7 +78,7 @@ fn json_without_a_bottom_takes_a_moment() {
 }
 
 #[test]
-fn more_hosts_than_can_be_shown_are_refused() {
+fn log_with_too_many_hosts_is_rejected() {
     let hosts: String = (0..3_000).map(|host| format!("h{host} {{\"h{host}\":1}}\nx\n")).collect();
     assert!(read_bounded(&hosts, &Options::default()).is_err_and(|bad| bad.contains("2048 hosts")));
     let entries: Vec<String> = (0..3_000).map(|host| format!("\"h{host}\":1")).collect();
@@ -86,8 +87,8 @@ fn more_hosts_than_can_be_shown_are_refused() {
 }
 
 #[test]
-fn events_that_hear_of_everything_at_once_take_a_moment() {
-    // Each of many events hears of hundreds that know nothing of each other, of all again and again.
+fn events_with_many_direct_causes_have_linear_cost() {
+    // Each listener event directly depends on new, concurrent events from hundreds of hosts.
     let hosts = 300;
     let mut log: String = (0..hosts)
         .flat_map(|host| (1..=6).map(move |own| format!("h{host} {{\"h{host}\":{own}}}\nx\n")))
@@ -104,7 +105,7 @@ fn events_that_hear_of_everything_at_once_take_a_moment() {
 }
 
 #[test]
-fn errors_without_end_are_counted() {
+fn errors_beyond_the_cap_are_only_counted() {
     let many = 30_000;
     let log: String = (0..=many).map(|_| "a {\"a\":1}\nx\n").collect();
     let found = read_bounded(&log, &Options::default()).expect("it is a log");
@@ -118,7 +119,7 @@ fn errors_without_end_are_counted() {
 }
 
 #[test]
-fn a_reader_that_starts_again_at_every_event_costs_too_much() {
+fn cost_check_detects_a_quadratic_parser() {
     let log: String = (1..=400).map(|nth| format!("a {{\"a\":{nth}}}\nx\n")).collect();
     let quadratic = || {
         log.match_indices("x\n").for_each(|(at, end)| {
@@ -130,7 +131,7 @@ fn a_reader_that_starts_again_at_every_event_costs_too_much() {
 }
 
 #[test]
-fn a_log_beyond_a_limit_is_refused_with_that_limit() {
+fn oversized_log_error_names_the_limit() {
     let runs = |count: usize| {
         (0..count)
             .map(|run| format!("{{\"host\":\"a\",\"clock\":{{\"a\":1}},\"run\":{run}}}\n"))

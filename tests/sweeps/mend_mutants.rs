@@ -1,4 +1,4 @@
-//! The mutants of each lesson's own fix that still earn the point. They are graded only with `LIGHTCONE_ALL=1`.
+//! Mutation tests of each lesson's reference fix. They run only with `LIGHTCONE_ALL=1`.
 
 use lightcone::app::hand_in::Outcome;
 
@@ -8,7 +8,7 @@ use crate::mutation;
 use crate::players::learner::lesson;
 
 #[test]
-fn each_mutant_of_a_fix_that_earns_the_point_has_its_reason() {
+fn every_surviving_mutant_of_a_fix_is_explained() {
     if !crate::size::is_all() {
         return;
     }

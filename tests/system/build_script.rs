@@ -1,5 +1,5 @@
-//! What `src/build.rs` tells the WebAssembly test runner, and someone who asks for the feature `page`. The script
-//! is compiled alone and run as cargo runs it.
+//! Tests how `src/build.rs` configures the WebAssembly test runner and handles the `page` feature. The script
+//! is compiled on its own and run as Cargo would run it.
 
 use std::fs;
 use std::path::PathBuf;
@@ -7,7 +7,7 @@ use std::process::Command;
 
 use serde_json::Value;
 
-/// A new folder, and the script compiled into it.
+/// Compiles the build script into a new temporary folder. Returns the paths of the folder and the executable.
 fn compiled(name: &str) -> (PathBuf, PathBuf) {
     let folder = std::env::temp_dir().join(format!("lightcone-build-script-{name}-{}", std::process::id()));
     fs::create_dir_all(folder.join("site/lessons")).expect("a folder");
@@ -19,7 +19,7 @@ fn compiled(name: &str) -> (PathBuf, PathBuf) {
 }
 
 #[test]
-fn the_browser_of_chromium_is_added_to_the_capabilities() {
+fn chromium_variable_sets_the_webdriver_browser_binary() {
     let (folder, script) = compiled("browser");
     let read =
         |path: &str| serde_json::from_str::<Value>(&fs::read_to_string(path).expect("a file")).expect("JSON");
@@ -44,7 +44,7 @@ fn the_browser_of_chromium_is_added_to_the_capabilities() {
 }
 
 #[test]
-fn the_feature_page_says_what_it_needs_and_takes_a_built_page() {
+fn page_feature_reports_missing_prerequisites_and_accepts_a_prebuilt_site() {
     let (folder, script) = compiled("page");
     let run = |target: &str, page: &str| {
         let output = Command::new(&script)

@@ -1,4 +1,5 @@
-//! The cards and casts of all scenes: what a card shows is its node's state, and reading it changes nothing.
+//! Tests the node cards (state panels) and display names of all scenes. A card must reflect its node's state,
+//! and reading it must have no side effects.
 
 use std::collections::BTreeSet;
 
@@ -8,14 +9,14 @@ use lightcone::sim::{Dial, Engine, EventKind, NodeCard, NodeStatus, Recording, S
 
 use crate::source::{code_of, files};
 
-/// The most characters of a shown name.
+/// The maximum length of a node's display name, in characters.
 const MAX_NAME: usize = 11;
 
-/// Cards are read after each of the first turns of a run, and then at intervals.
+/// Node cards are checked after each of the first `FIRST_TURNS` turns, and then every `INTERVAL` turns.
 const FIRST_TURNS: u64 = 300;
 const INTERVAL: u64 = 37;
 
-/// A scene with its own settings, and with one or two of its dials at either end.
+/// Returns runs of `scene` with its default settings, and with each dial or pair of dials at extreme values.
 pub fn variants(scene: &'static Scene) -> Vec<RunSpec> {
     let ends =
         |dial: &Dial| [dial.least, dial.most].map(|value| (format!("{}.{}", scene.id, dial.id), value));
@@ -37,7 +38,7 @@ fn is_read(engine: &Engine) -> bool {
     engine.turns() <= FIRST_TURNS || engine.turns().is_multiple_of(INTERVAL)
 }
 
-/// Runs to the end, and calls `check` with the cards on the way.
+/// Runs `spec` to completion, periodically calling `check` with the current node cards.
 fn watch(spec: &RunSpec, mut check: impl FnMut(&Engine, &[NodeCard])) -> Engine {
     let mut engine = spec.start();
     while engine.step().is_ok() {
@@ -61,7 +62,7 @@ fn widget<'a>(cards: &'a [NodeCard], node: NodeId, label: &str) -> &'a Widget {
     &row.unwrap_or_else(|| panic!("{} has no row {label:?}", cards[node.index()].name)).widget
 }
 
-/// The number of a count, or how many items a set or a queue holds.
+/// Returns the value of a counter widget, or the number of items in a set or queue widget.
 fn size(widget: &Widget) -> usize {
     match widget {
         Widget::Count { count, .. } => *count as usize,
@@ -121,7 +122,7 @@ fn a_card_keeps_its_rows_through_a_run() {
 }
 
 #[test]
-fn going_back_shows_the_cards_of_that_turn() {
+fn seeking_back_restores_the_node_cards_of_that_turn() {
     for scene in scenes::ALL {
         let mut recording = Recording::new(RunSpec::of(scene).setup().into());
         let mut seen = Vec::new();
@@ -139,7 +140,7 @@ fn going_back_shows_the_cards_of_that_turn() {
 }
 
 #[test]
-fn reading_cards_and_chips_leaves_the_run_alone() {
+fn reading_cards_and_chips_does_not_affect_the_run() {
     for scene in scenes::ALL {
         let spec = RunSpec::of(scene);
         let read = watch(&spec, |engine, _| {
@@ -154,7 +155,7 @@ fn reading_cards_and_chips_leaves_the_run_alone() {
 }
 
 #[test]
-fn a_cast_names_nodes_of_its_scene_and_no_two_alike() {
+fn display_names_are_unique_short_and_refer_to_existing_nodes() {
     for entry in CATALOGUE {
         let scene = entry.scene.id;
         assert!(!entry.cast.is_empty(), "{scene} has no cast");
@@ -189,7 +190,7 @@ fn a_clock_shows_the_reading_that_the_trace_records() {
 }
 
 #[test]
-fn a_timer_shows_what_is_left_of_the_engines() {
+fn timer_widget_shows_the_remaining_time() {
     for (scene, id, row, timer) in [
         ("thruster", "G", "timeout", "timeout"),
         ("local-and-remote", "retrier", "timeout", "timeout"),
@@ -211,7 +212,7 @@ fn a_timer_shows_what_is_left_of_the_engines() {
 }
 
 #[test]
-fn a_ttl_drains_from_the_arrival_of_the_record() {
+fn ttl_widget_counts_down_from_the_arrival_of_the_record() {
     let ttl = Duration::secs(5);
     let mut lefts = BTreeSet::new();
     watch(&spec("addresses", &[]), |engine, cards| {
@@ -227,7 +228,7 @@ fn a_ttl_drains_from_the_arrival_of_the_record() {
 }
 
 #[test]
-fn a_count_equals_the_events_since_the_node_started() {
+fn counter_widget_counts_events_since_the_last_restart() {
     for (scene, id, row, kind, word) in [
         ("fallacies", "bank", "charged", EventKind::Local, "charged"),
         ("thruster", "S", "burns", EventKind::Local, "burned"),
@@ -262,7 +263,7 @@ fn a_count_equals_the_events_since_the_node_started() {
 }
 
 #[test]
-fn a_queue_or_a_pool_holds_what_the_memory_does() {
+fn queue_and_pool_widgets_match_the_node_state() {
     for (scene, id, row, field) in [
         ("cascade", "F", "pool", "/under_way"),
         ("cascade", "F", "queue", "/waiting"),
@@ -285,7 +286,7 @@ fn a_queue_or_a_pool_holds_what_the_memory_does() {
 }
 
 #[test]
-fn the_queue_of_a_paused_or_busy_node_is_its_inbox() {
+fn queue_widget_of_a_paused_or_busy_node_shows_its_inbox() {
     let paused = spec("telemetry", &[("telemetry.cause", "pause")]);
     for (spec, id) in [(spec("herd", &[]), "S"), (spec("six-worlds", &[]), "T7"), (paused, "S23")] {
         let mut most = 0;

@@ -1,4 +1,5 @@
-//! The three rounds of a puzzle, and the referee of own cures. `tests/cures` has honest and dishonest ones.
+//! Tests the three rounds of a puzzle, and the verification of user-written fixes. `tests/cures` contains
+//! both genuine fixes and cheats.
 
 use std::sync::Arc;
 
@@ -24,7 +25,7 @@ fn example() -> Arc<PuzzleSpec> {
     Group::of(&lesson_file::read(EXAMPLE, &text_of(EXAMPLE)).expect("a lesson")).puzzles.remove(0).spec
 }
 
-/// Presses the primary button, and waits for what it starts.
+/// Presses the game's primary button, and waits for the resulting work to finish.
 fn press(game: &mut Game) {
     game.update(game.next().and_then(Next::msg).expect("a button that changes the game"));
     settle(game);
@@ -43,7 +44,7 @@ fn in_words(verdict: CureVerdict) -> String {
 }
 
 #[test]
-fn the_primary_button_leads_through_every_duel_and_each_choice_gets_its_verdict() {
+fn every_duel_can_be_completed_and_each_fix_gets_the_right_verdict() {
     let (mut duels, mut patches, mut found) = (0, 0, std::collections::BTreeSet::new());
     let (mut survey, mut forks) = (Survey::new("#step duel", 5), Vec::new());
     for Puzzle { id, spec, .. } in puzzles().into_iter().filter(|puzzle| puzzle.spec.has_slots()) {
@@ -113,13 +114,13 @@ fn the_primary_button_leads_through_every_duel_and_each_choice_gets_its_verdict(
         duels += 1;
     }
     assert!(found.is_empty() && duels == 9 && patches >= 5, "{duels} duels, {patches} patches: {found:#?}");
-    // In the cache only the last move of round 1 is taken back.
+    // In the `cache` puzzle, only the last move of round 1 is undone.
     assert_eq!(forks, ["twice 0", "deposit 4", "cache 7", "commit 4", "orders 2"]);
     survey.finish();
 }
 
 #[test]
-fn honest_cures_hold_and_cheats_are_refused() {
+fn genuine_fixes_pass_and_cheats_are_rejected() {
     let (puzzles, mut lines) = (puzzles(), Vec::new());
     for file in std::fs::read_dir("tests/cures").expect("a folder").flatten() {
         let name = file.file_name().to_string_lossy().into_owned();
@@ -138,7 +139,7 @@ fn honest_cures_hold_and_cheats_are_refused() {
 }
 
 #[test]
-fn only_the_header_the_checks_and_the_inputs_are_locked() {
+fn fix_may_change_anything_except_header_checks_and_inputs() {
     let spec = example();
     let right = &spec.cures[2].version.text;
     let cases = [
@@ -173,7 +174,7 @@ fn only_the_header_the_checks_and_the_inputs_are_locked() {
 }
 
 #[test]
-fn an_address_brings_back_each_round_and_earns_no_mark() {
+fn url_restores_each_round_without_awarding_credit() {
     let (spec, mut game) = (example(), Game::new(&example()));
     let is_kept = |game: &mut Game| {
         settle(game);
@@ -215,9 +216,9 @@ fn an_address_brings_back_each_round_and_earns_no_mark() {
 }
 
 #[test]
-fn a_dead_end_is_announced_two_moves_later_and_only_a_hint_tells_the_way_back() {
+fn dead_end_is_announced_after_two_moves_and_a_hint_offers_undo() {
     let mut game = puzzle("handshake");
-    // The fourth move delivers *Pay* before it is copied.
+    // The fourth move delivers *Pay* before it has been duplicated.
     let moves = Move::read("c0.1.0-d0.1.0-d1.0.0-d0.1.1-d1.0.1-d0.1.2").expect("moves");
     for made in moves {
         assert_eq!(game.next(), None);
@@ -236,7 +237,7 @@ fn a_dead_end_is_announced_two_moves_later_and_only_a_hint_tells_the_way_back() 
 fn the_linter_checks_patch_slots_and_guards() {
     let text = text_of(EXAMPLE);
     assert_eq!(lesson_file::lint("p.md", &text).problems, []);
-    // What is replaced, by what, words of the line that is blamed, and words of the report.
+    // Columns: old text, new text, part of the reported source line, and part of the error message.
     let cases = [
         ("price / number]", "price / number / name]", "slots:", "no fix matches"),
         ("price / number]", "price / number", "slots:", "not closed"),
@@ -287,7 +288,7 @@ fn the_linter_checks_patch_slots_and_guards() {
 }
 
 #[test]
-fn the_command_line_prints_a_puzzle_and_ends_with_0_only_if_a_cure_holds() {
+fn cli_prints_a_puzzle_and_succeeds_only_for_a_correct_fix() {
     let file = format!("{}/cure.rs", env!("CARGO_TARGET_TMPDIR"));
     let judge = ["judge", &file, "--puzzle", "commit", "--json"];
     let given = lightcone(&["exercise", "commit"]).out;
@@ -311,9 +312,9 @@ fn the_command_line_prints_a_puzzle_and_ends_with_0_only_if_a_cure_holds() {
 }
 
 #[test]
-fn a_listed_cure_has_the_judge_of_a_written_one() {
+fn predefined_fixes_are_verified_like_user_written_ones() {
     let mut game = Game::new(&example());
-    // It keeps the assertion, and fails only under the variation.
+    // This fix passes the assertion, and fails only with the varied inputs.
     game.resume(&format!("{WIN}/cure-2")).expect("a cure");
     settle(&mut game);
     assert!(
@@ -323,7 +324,7 @@ fn a_listed_cure_has_the_judge_of_a_written_one() {
 }
 
 #[test]
-fn the_editor_states_the_model_and_a_cure_outside_it_is_told_its_line() {
+fn fix_that_exceeds_the_stated_model_is_reported_at_its_line() {
     let mut game = puzzle("vote");
     follow_hints(&mut game, &mut |_| {});
     game.update(GameMsg::Write);

@@ -1,4 +1,5 @@
-//! The mock exam's addresses, stored answers and marks, the exam for the room, and the ways into Practice and the puzzles.
+//! Tests mock exams (URLs, stored answers and grading), printed exams, and the links from lessons to practice
+//! problems and puzzles.
 
 use lightcone::analysis::practice::{Answer, Kind};
 use lightcone::scenes::lesson::syllabus::{self, puzzle_sets};
@@ -10,7 +11,7 @@ use lightcone_app::practice::{Address, Attempt, authored};
 use lightcone_app::puzzle::Group;
 use lightcone_app::route::Route;
 
-/// The most links of a summary, which has room for ten controls in all.
+/// The maximum number of practice links in a lesson summary, which has space for ten controls in total.
 const MAX_LINKS: usize = 3;
 
 fn exam(fragment: &str) -> Result<Exam, String> {
@@ -20,9 +21,10 @@ fn exam(fragment: &str) -> Result<Exam, String> {
     Exam::parse(path)
 }
 
-/// Never change a line: users have these addresses. A problem's own address keeps its figure.
+/// Never change these cases, because users have saved the URLs. Each problem's own URL in turn determines its
+/// figure.
 #[test]
-fn an_address_keeps_its_problems() {
+fn exam_urls_map_to_pinned_problems() {
     let pinned = [
         (
             "7",
@@ -43,7 +45,7 @@ fn an_address_keeps_its_problems() {
 }
 
 #[test]
-fn a_bad_address_names_its_bad_part() {
+fn invalid_exam_url_error_names_the_invalid_segment() {
     for (path, says) in [
         ("seven", "“seven” is not a seed"),
         ("-1/cut", "“-1” is not a seed"),
@@ -59,7 +61,7 @@ fn a_bad_address_names_its_bad_part() {
 }
 
 #[test]
-fn a_teachers_lesson_keeps_its_step_named_exam() {
+fn exam_route_does_not_shadow_a_custom_lesson_step() {
     let parse = |fragment| Route::parse(fragment, &|name| (name == "practice").then_some("practice"));
     for fragment in ["#practice/exam", "#practice/exam/show"] {
         assert_eq!(parse(fragment).lesson_id(), Some("practice"));
@@ -68,7 +70,7 @@ fn a_teachers_lesson_keeps_its_step_named_exam() {
 }
 
 #[test]
-fn every_kind_is_stored_and_marked() {
+fn answers_of_every_problem_kind_are_stored_and_graded() {
     let exam = Exam { kinds: Kind::KNOWN.to_vec(), ..Exam::parse("7").unwrap() };
     let mut sitting = Sitting::read("", &exam);
     for (place, address) in exam.addresses().enumerate() {
@@ -83,7 +85,7 @@ fn every_kind_is_stored_and_marked() {
 }
 
 #[test]
-fn a_marked_sitting_explains_its_mistake_and_takes_no_answer() {
+fn graded_exam_explains_mistakes_and_is_read_only() {
     let exam = Exam::parse("7/small/lamport,cut").unwrap();
     let problem = exam.addresses().next().unwrap().problem();
     let stored = |first: u8| format!("marked {first}{} ?", ",_".repeat(problem.run.events.len() - 1));
@@ -100,7 +102,7 @@ fn a_marked_sitting_explains_its_mistake_and_takes_no_answer() {
 
 #[test]
 fn every_kind_and_puzzle_is_reached_from_a_lesson() {
-    // `broadcast` has taken the place of `delivery`.
+    // `broadcast` replaces `delivery`.
     let kinds = Vec::from_iter(Kind::KNOWN.into_iter().map(Kind::id).filter(|id| *id != "delivery"));
     assert!(kinds.iter().all(|id| KINDS.iter().any(|it| it.id == *id)), "{kinds:?}");
     assert_eq!([KINDS.len(), ways::kinds().count()], [kinds.len(); 2]);
@@ -119,7 +121,7 @@ fn every_kind_and_puzzle_is_reached_from_a_lesson() {
     }
 }
 
-/// Never change it: teachers have such files, and the sheets that they printed from them.
+/// A saved exam file. Never change it: teachers have files in this format, and sheets printed from them.
 const SAVED: &str = "lightcone-exam: 1\ntitle: Prüfung: <b>1\nsize: large\nvector: 12\nconstruct: 3\n\
                      seed: ffffffffffffffff\nseed: 0000000000000007\nend\n";
 
@@ -134,7 +136,7 @@ fn a_saved_exam_keeps_its_problems() {
 }
 
 #[test]
-fn the_endings_questions_have_one_order_on_a_variants_sheet_and_key() {
+fn shuffled_choices_match_between_exam_sheet_and_answer_key() {
     let text = SAVED.replace("vector: 12\nconstruct: 3\n", "questions: 2\nrules: omitted\n");
     let exam = RoomExam::read(&text).unwrap();
     assert_eq!((exam.tasks(), exam.points(), exam.omits_rules, exam.write()), (5, 10, true, text));
@@ -150,7 +152,7 @@ fn the_endings_questions_have_one_order_on_a_variants_sheet_and_key() {
             right
         }))
     };
-    // Never change these: teachers mark printed sheets by them. The fourth question is a matrix.
+    // Never change these: teachers grade printed sheets by them. The fourth question is a matrix.
     assert_eq!([0, u64::MAX].map(right_places), [[1, 0, 1, 3, 3], [0, 1, 0, 3, 2]]);
 }
 
@@ -173,7 +175,7 @@ fn a_damaged_exam_is_refused() {
 }
 
 #[test]
-fn a_printed_key_names_every_right_read_and_pair() {
+fn printed_answer_key_lists_all_accepted_answers() {
     let overtaken = "P [a] -> Q as one\nP [b] -> Q\nP [c] -> Q\nQ receives one";
     for (kind, source, wanted) in [
         (Kind::History, "A: W(x)1 R(y)0\nB: W(y)1 R(x)0 R(y)1", ": A’s R(y)0; B’s R(x)0."),

@@ -1,16 +1,16 @@
-//! Plots of one run that belong to a scene. A lesson step shows one by the key `chart`.
+//! The plots that a scene computes from a single run. A lesson step shows one with the key `chart`.
 
 use lightcone_analysis::plots::Plot;
 use lightcone_engine::sim::Trace;
 
 use super::entry;
 
-/// The ids of the plots of the scene of this id.
+/// Returns the IDs of the plots that `scene` defines.
 pub fn ids(scene: &str) -> &'static [&'static str] {
     entry(scene).map_or(&[], |entry| entry.plots.ids)
 }
 
-/// The plots of the scene of this id, for a run of it up to the trace's mark.
+/// Computes the plots of `scene` from a run's trace so far.
 pub fn of(scene: &str, trace: &Trace) -> Vec<Plot> {
     entry(scene).map_or_else(Vec::new, |entry| (entry.plots.make)(trace))
 }
@@ -23,7 +23,7 @@ mod tests {
     use crate::scenes::{RunSpec, find};
 
     #[test]
-    fn over_a_circuit_all_delays_are_one() {
+    fn circuit_plot_shows_a_constant_delay() {
         let mut engine = RunSpec::of(find("circuit").expect("a scene")).start();
         while engine.step().is_ok() {}
         let plots = of("circuit", engine.trace());
@@ -34,7 +34,7 @@ mod tests {
     }
 
     #[test]
-    fn after_midnight_nineteen_pulls_go_the_longer_way() {
+    fn stopwatch_plots_show_rerouting_after_the_leap_second() {
         let mut engine = RunSpec::of(find("stopwatch").expect("a scene")).start();
         while engine.step().is_ok() {}
         let plots = of("stopwatch", engine.trace());
@@ -49,10 +49,10 @@ mod tests {
     }
 
     #[test]
-    fn what_is_served_each_second_is_served_in_all() {
+    fn per_second_counts_sum_to_the_totals_in_the_trace() {
         let mut engine = RunSpec::of(find("cascade").expect("a scene")).start();
         while engine.step().is_ok() {}
-        // What is served after the last full second is in no number yet.
+        // Requests served after the last whole second are not plotted yet.
         let last = engine.trace().now().0 / 1_000_000_000;
         let plots = of("cascade", engine.trace());
         let total = |line: usize| plots[0].lines[line].points.iter().map(|point| point.1).sum::<u64>();

@@ -1,4 +1,5 @@
-//! What each fault does alone, with the tempting defence and with the right one, and how soon it shows.
+//! Tests each fault's effect on the shop with no defence, a tempting defence and the right one, and how soon
+//! the effect appears.
 
 use std::ops::RangeInclusive;
 
@@ -11,13 +12,14 @@ type Percent = RangeInclusive<usize>;
 const NONE: Percent = 0..=0;
 const ALL: Percent = 100..=100;
 
-/// The orders of many seeds: once with the switches as settings, and once with them flipped in mid-run.
+/// Collects two samples of purchase orders over many seeds: with the named switches on from the start, and
+/// turned on mid-run.
 fn samples(names: &str) -> [Vec<Order>; 2] {
     [Game::new, Game::flipped]
         .map(|start| seeds().flat_map(|seed| start(seed, names).next_orders(40)).collect())
 }
 
-/// Holds the shares of the orders that are late, fail and are paid twice.
+/// Asserts that the percentages of late, failed and double-charged orders lie in the `expected` ranges.
 #[track_caller]
 fn shares(names: &str, expected: &[Percent; 3]) {
     let tests: [fn(&Order) -> bool; 3] =
@@ -35,21 +37,22 @@ fn shares(names: &str, expected: &[Percent; 3]) {
 }
 
 #[test]
-fn a_healthy_shop_is_punctual_with_defences_or_without() {
+fn orders_are_on_time_without_faults() {
     shares("", &[NONE, NONE, NONE]);
     shares(ALL_DEFENCES, &[NONE, NONE, NONE]);
 }
 
 #[test]
 fn loss_needs_retries_and_retries_need_a_key() {
-    // Six messages: 1 - 0.88^6 is 54 %. Two come after the charge: 1 - 0.88^2 is 23 %. Five tries: 0.54^5 is 4 %.
+    // One of six messages is lost: 1 - 0.88^6 = 54 %. One of the two after the charge is lost: 1 - 0.88^2 =
+    // 23 %. All five attempts fail: 0.54^5 is about 4 %.
     shares("reliable", &[NONE, 47..=61, NONE]);
     shares("reliable retry", &[25..=40, 0..=6, 15..=28]);
     shares("reliable retry key", &[42..=57, 1..=8, NONE]);
 }
 
 #[test]
-fn latency_makes_retries_pay_twice_and_batching_helps() {
+fn retries_under_latency_double_charge_unless_batched() {
     shares("latency", &[ALL, NONE, NONE]);
     shares("latency retry", &[NONE, NONE, ALL]);
     shares("latency batch", &[NONE, NONE, NONE]);
@@ -57,7 +60,7 @@ fn latency_makes_retries_pay_twice_and_batching_helps() {
 }
 
 #[test]
-fn retries_jam_a_narrow_link_and_backoff_only_softens_that() {
+fn retries_congest_a_narrow_link_and_backoff_only_partly_helps() {
     shares("bandwidth", &[ALL, NONE, NONE]);
     shares("bandwidth retry key", &[20..=50, 50..=80, NONE]);
     shares("bandwidth retry key backoff", &[65..=95, 5..=35, NONE]);
@@ -65,7 +68,7 @@ fn retries_jam_a_narrow_link_and_backoff_only_softens_that() {
 }
 
 #[test]
-fn the_attacker_needs_both_a_key_and_a_signature() {
+fn stopping_the_attacker_needs_idempotency_keys_and_signatures() {
     shares("secure", &[NONE, NONE, 73..=87]);
     shares("secure key", &[NONE, NONE, 33..=47]);
     shares("secure sign", &[NONE, NONE, 33..=47]);
@@ -89,7 +92,7 @@ fn only_backoff_outlasts_the_firewall() {
 }
 
 #[test]
-fn the_bill_follows_messages_and_bytes() {
+fn transport_cost_depends_on_message_count_and_size() {
     for (defences, cents) in [("", 48), ("sign", 50), ("batch", 40), ("compress", 27), ("batch compress", 19)]
     {
         for order in samples(&format!("transport-cost {defences}")).concat() {
@@ -106,7 +109,7 @@ fn only_negotiation_helps_against_a_new_format() {
 }
 
 #[test]
-fn all_defences_do_not_make_the_network_go_away() {
+fn orders_are_still_late_or_fail_with_all_faults_and_defences() {
     shares(&format!("{ALL_FAULTS} {ALL_DEFENCES}"), &[40..=70, 3..=15, NONE]);
 }
 
@@ -115,7 +118,7 @@ fn is_harmed(order: &Order) -> bool {
 }
 
 #[test]
-fn each_fault_strikes_at_once_each_time_and_flipping_it_back_heals() {
+fn each_fault_takes_effect_promptly_and_stops_when_disabled() {
     for fault in FALLACIES {
         let is_random = ["reliable", "secure"].contains(&fault);
         let mut misses = 0;
@@ -136,13 +139,13 @@ fn each_fault_strikes_at_once_each_time_and_flipping_it_back_heals() {
 }
 
 #[test]
-fn the_shop_heals_from_all_eight_and_switching_defences_harms_no_order() {
+fn shop_recovers_from_all_faults_and_toggling_defences_is_safe() {
     let back = |names: &str| format!("-{}", names.replace(' ', " -"));
     for seed in seeds() {
         let mut game = Game::flipped(seed, ALL_FAULTS);
         game.flip(ALL_DEFENCES).play(Duration::secs(20)).flip(&back(ALL_FAULTS));
         assert!(!game.next_orders(8).iter().any(is_harmed), "seed {seed}");
-        // With latency, calls are under way when a switch moves.
+        // With latency, calls are in flight when a switch changes.
         let (mut game, defences) =
             (Game::flipped(seed, "latency"), "key batch compress sign lookup negotiate");
         game.play(GAP).flip(defences).play(Duration::secs(5)).flip(&back(defences)).next_orders(3);
@@ -154,7 +157,7 @@ fn the_shop_heals_from_all_eight_and_switching_defences_harms_no_order() {
 }
 
 #[test]
-fn at_the_scenes_seed_loss_harms_soon_and_retries_soon_charge_twice() {
+fn default_seed_quickly_shows_failed_orders_and_double_charges() {
     let mut healthy = Game::new(shop::SCENE.seed.0, "");
     for nth in 1..=25 {
         let mut game = healthy.play(GAP).clone();
@@ -164,7 +167,8 @@ fn at_the_scenes_seed_loss_harms_soon_and_retries_soon_charge_twice() {
     }
 }
 
-/// The first message of an order's first try that is lost, unreadable or the attacker's.
+/// Finds the first lost, unreadable or attacker-sent message in an order's first attempt, and returns its
+/// loss, attack and message kind.
 fn first_trouble(game: &Game, order: &Order) -> Option<(Option<Loss>, Option<shop::Attack>, shop::Kind)> {
     let mut first_try =
         game.ledger.parcels(order).map(|(_, parcel)| parcel).filter(|parcel| !parcel.is_retry);
@@ -174,7 +178,7 @@ fn first_trouble(game: &Game, order: &Order) -> Option<(Option<Loss>, Option<sho
 }
 
 #[test]
-fn an_order_that_is_run_again_with_its_remedy_meets_the_same_fault() {
+fn order_replayed_with_its_defence_hits_the_same_fault() {
     for names in [
         "reliable",
         "reliable retry",

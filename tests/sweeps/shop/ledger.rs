@@ -1,4 +1,5 @@
-//! The ledger, the sentences and the claims, held against the raw trace of rounds with random flips.
+//! Checks the shop's ledger, explanations and claims against the raw traces of games with random switch
+//! changes.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +10,8 @@ use lightcone::sim::{self, EventKind, Trace};
 
 use super::{ALL_DEFENCES, ALL_FAULTS, Game, seeds};
 
-/// A round with a random flip every two seconds or so. The ledger is read after each turn.
+/// Plays a game that changes a random switch about every two seconds, and updates the ledger after every
+/// turn.
 fn random_round(seed: u64) -> Game {
     let mut draw = Chance::new(Seed(seed), "visitor")
         .draw("flips", Cause { from: ANN, to: ANN, nth: 0, copy: 0, hop: 0 });
@@ -33,13 +35,15 @@ fn random_round(seed: u64) -> Game {
     game
 }
 
-/// The events of Ann, shop and bank, and the attacker's sends, by the number in their labels.
+/// Groups the events of the customer, shop and bank, and the attacker's sends, by the order number in their
+/// labels.
 fn events_by_order(trace: &Trace) -> Vec<Vec<EventId>> {
     let mut all = vec![Vec::new(); 201];
     for event in
         trace.events().filter(|&event| trace.node(event) <= BANK || trace.kind(event) == EventKind::Send)
     {
-        // The bank's question has no number, but follows the mark on a call that has.
+        // The bank's `format?` query has no order number, so take it from the call that the bank could not
+        // read.
         let numbered = match (trace.kind(event), trace.label_word(event)) {
             (EventKind::Send, "format?") => {
                 trace.previous(event).and_then(|mark| trace.sent(trace.message(mark)?))
@@ -60,7 +64,7 @@ fn sends(trace: &Trace, events: &[EventId]) -> Vec<MessageId> {
 }
 
 #[test]
-fn outcomes_equal_a_plain_recount_however_often_the_ledger_is_read() {
+fn incremental_ledger_matches_a_recount_from_the_trace() {
     let mut seen = BTreeSet::new();
     for seed in seeds() {
         let Game { engine, ledger } = random_round(seed);
@@ -96,7 +100,7 @@ fn outcomes_equal_a_plain_recount_however_often_the_ledger_is_read() {
     assert_eq!(seen.len(), 5);
 }
 
-/// Phrases, each with whether the order's raw events and fates bear it out.
+/// Returns the phrases that an order's explanation may contain, each with whether the raw trace supports it.
 fn evidence(trace: &Trace, events: &[EventId], sentence: &str) -> Vec<(&'static str, bool)> {
     let messages = sends(trace, events);
     let is_named = |message: &&MessageId| {
@@ -166,9 +170,10 @@ fn evidence(trace: &Trace, events: &[EventId], sentence: &str) -> Vec<(&'static 
 }
 
 #[test]
-fn each_sentence_names_a_cause_that_the_fates_bear_out() {
+fn every_order_explanation_is_supported_by_the_trace() {
     let (mut used, mut phrases) = (BTreeSet::new(), BTreeSet::new());
-    // Random flips seldom upgrade the bank between a call and its answer, compress during a storm, or block all retries.
+    // Add cases that random switching rarely produces: a bank upgrade mid-call, compression during a retry
+    // storm, and all retries blocked.
     let mut upgraded = Game::new(0, "");
     upgraded.play(Duration::millis(600)).flip("homogeneous").play(Duration::millis(4_900));
     let mut draining = Game::new(0, "bandwidth retry key");
@@ -199,7 +204,7 @@ fn each_sentence_names_a_cause_that_the_fates_bear_out() {
 }
 
 #[test]
-fn a_sentence_says_why_a_defence_was_not_enough() {
+fn explanation_says_why_a_defence_was_not_enough() {
     for (names, cause, remedy) in [
         ("secure sign", "the charge was signed, but an attacker replayed it", Defence::Key),
         ("secure key", "an attacker forged a charge with a new key", Defence::Sign),
@@ -220,7 +225,7 @@ fn a_sentence_says_why_a_defence_was_not_enough() {
 }
 
 #[test]
-fn an_open_order_keeps_its_cause_while_ann_retries() {
+fn pending_order_explanation_keeps_its_cause_during_retries() {
     let told = |game: &Game, index: usize| game.explain(&game.ledger.orders()[index]).sentence;
     let mut game = Game::new(0, "administrator retry");
     let closed = "Ann is waiting for order 1: the bank's firewall was closed";
@@ -240,14 +245,14 @@ fn an_open_order_keeps_its_cause_while_ann_retries() {
 }
 
 #[test]
-fn a_time_is_rounded_but_never_from_late_to_punctual() {
+fn rounding_never_makes_a_late_order_look_on_time() {
     let order = Game::new(0, "").next_orders(1).remove(0);
     let tenths = |millis| Order { took: Some(Duration::millis(millis)), ..order.clone() }.tenths();
     assert_eq!([2_500, 2_501, 5_101, 5_160].map(tenths), [25, 26, 51, 52].map(Some));
 }
 
 #[test]
-fn a_call_goes_astray_exactly_while_the_address_is_shown_as_unknown() {
+fn call_is_lost_exactly_when_the_address_is_shown_as_stale() {
     let mut seen = BTreeSet::new();
     for seed in seeds() {
         let Game { mut engine, mut ledger } =
@@ -282,7 +287,7 @@ fn a_call_goes_astray_exactly_while_the_address_is_shown_as_unknown() {
 }
 
 #[test]
-fn a_short_run_ends_by_itself_with_each_breach_at_its_event() {
+fn short_run_terminates_and_reports_each_violation_at_its_event() {
     for (faults, defences, expected) in [
         ("", "", &[][..]),
         ("latency", "", &["has 1: the goods are late"]),

@@ -1,4 +1,4 @@
-//! Figures from a few lines of text, and from logs.
+//! Tests the `draw` command on figure notation and on logs.
 
 use std::path::PathBuf;
 
@@ -14,7 +14,7 @@ const LETTERS: &str =
     "title Two letters\nalice -> bob: hello & bob -> alice: hi\nalice -x bob by storm: bye\n";
 
 #[test]
-fn a_text_becomes_a_figure() {
+fn figure_notation_renders_as_svg_and_text() {
     let (from, to) = (file("letters.txt", LETTERS), file("letters.svg", ""));
     let draw = |more: &[&str]| {
         let answer = lightcone(&[&["draw", &from, "--svg", &to], more].concat());
@@ -34,10 +34,10 @@ fn a_text_becomes_a_figure() {
     assert!(text.status == 0 && text.out.contains("alice · 1 sends “hello” to bob"), "{}", text.out);
 }
 
-/// The texts of a figure.
+/// Extracts the text labels and timestamps from an SVG figure.
 fn texts(svg: &str) -> Vec<String> {
     let texts = svg.split("<text").skip(1).filter_map(|rest| rest.split_once('>')?.1.split("</text>").next());
-    // A stamp is written cell by cell, and has its whole text as a title.
+    // A timestamp is drawn one cell at a time, and its `<title>` holds the full text.
     let stamps = svg
         .split("<g class=\"stamp")
         .skip(1)
@@ -46,7 +46,7 @@ fn texts(svg: &str) -> Vec<String> {
 }
 
 #[test]
-fn every_event_has_its_stamp_and_no_time_is_invented() {
+fn figure_shows_all_logical_timestamps_but_no_physical_times() {
     let exam = "lanes ann, ben, cleo\ncleo -> ben: m1\nben -> ann: m2\nben -> cleo: m3\nann -> ben: m4\n\
                 ben -> cleo +2: m5 & cleo -> ann +2: m6\nwait 2\ncleo -> ann: m7\n";
     let (from, to) = (file("exam.txt", exam), file("exam.svg", ""));
@@ -62,21 +62,22 @@ fn every_event_has_its_stamp_and_no_time_is_invented() {
     }
     refused(&["draw", &from, "--svg", &to, "--clock", "sundial"], &["--clock", "\"sundial\"", "vector"]);
     refused(&["draw", &from, "--text", "--clock", "vector"], &["--svg"]);
-    // Nobody has said what the lanes' own clocks show.
+    // A figure has no physical clock readings.
     for clock in ["hybrid", "wall", "monotonic", "interval"] {
         refused(&["draw", &from, "--svg", &to, "--clock", clock], &[clock, "own clocks", "lamport, vector"]);
     }
-    // What a log lies in is taken off here as well.
+    // `draw` also strips the wrapper around each log record.
     let log = "Event { node: \"a\", clock: {\"a\": 1}, is: x }\nEvent { node: \"b\", clock: {\"a\": 1, \"b\": 1}, is: y }\n";
     assert_eq!(lightcone(&["draw", &file("records.log", log), "--svg", &to]).status, 0);
 }
 
 #[test]
-fn a_log_becomes_a_figure() {
+fn logs_render_as_figures() {
     let log = "a {\"a\":1}\nasks\nb {\"b\":1,\"a\":1}\nanswers\n";
     let text = lightcone(&["draw", &file("log", log), "--text"]);
     assert!(text.status == 0 && text.out.contains("b · 1 receives “answers” from a"), "{}", text.out);
-    // A colon behind a host or within a time makes no figure of a log; a time before a figure is left out.
+    // A colon after a host or within a time must not make a log parse as a figure. A timestamp before a
+    // figure line is ignored.
     for log in [
         "ann: sent job 7 to ben\nben: received job 7 from ann\n",
         "10:00:01 ann sent job 7 to ben\n10:00:02 ben received job 7 from ann\n",
@@ -94,7 +95,7 @@ fn a_log_becomes_a_figure() {
 }
 
 #[test]
-fn a_figure_is_written_as_a_run_and_drawn_again() {
+fn figure_exported_as_a_run_renders_identically() {
     let (from, run) = (file("again.txt", LETTERS), file("again.json", ""));
     let answer = lightcone(&["draw", &from, "--run", &run]);
     assert_eq!((answer.status, answer.out.as_str(), answer.err.as_str()), (0, "", ""));
@@ -108,7 +109,7 @@ fn a_figure_is_written_as_a_run_and_drawn_again() {
 }
 
 #[test]
-fn mistakes_are_told_one_a_line() {
+fn syntax_errors_are_reported_one_per_line() {
     let from = file("mistakes.txt", "lanes alice, bob\nalice -> carol: hello\nbob sings\n");
     let answer = lightcone(&["draw", &from, "--text"]);
     assert_eq!((answer.status, answer.out.as_str()), (2, ""));
@@ -116,7 +117,7 @@ fn mistakes_are_told_one_a_line() {
     assert_eq!(lines.len(), 2, "{}", answer.err);
     assert!(lines[0].contains("line 2, column 10: there is no lane \"carol\""), "{}", lines[0]);
     assert!(lines[1].contains("line 3, column 5: a lane must be followed by"), "{}", lines[1]);
-    // Nothing but messages is a figure as well.
+    // Text that contains only messages is also parsed as a figure.
     for (text, place) in [
         ("a -> b as q: when\nb -> a: reply\n", "line 1, column 1: no line says when"),
         ("a -> b +1.5: hello\n", "line 1, column 10"),
@@ -135,7 +136,7 @@ fn mistakes_are_told_one_a_line() {
 }
 
 #[test]
-fn messages_from_and_to_outside_can_be_seen() {
+fn external_messages_have_visible_arrows_and_labels() {
     let (from, to) = (
         file("outside.txt", "lanes a, b, c\n-> a: in\n-> c: down\na -> b: x\nb ->: out\na ->: up\n"),
         file("outside.svg", ""),
@@ -153,7 +154,7 @@ fn messages_from_and_to_outside_can_be_seen() {
     }
 }
 
-/// How long the first line of a piece of SVG is.
+/// Returns the length of the first line segment in an SVG fragment.
 fn length(svg: &str) -> Option<f64> {
     let number = |name: &str| {
         let rest = svg.split(&format!("{name}=\"")).nth(1)?;
@@ -164,7 +165,7 @@ fn length(svg: &str) -> Option<f64> {
 }
 
 #[test]
-fn a_figure_with_a_mistake_is_not_taken_for_a_log() {
+fn invalid_figure_is_not_parsed_as_a_log() {
     for (name, text, says) in [
         (
             "forgotten",
@@ -180,7 +181,7 @@ fn a_figure_with_a_mistake_is_not_taken_for_a_log() {
 }
 
 #[test]
-fn skew_and_gaps_are_told_and_skew_is_drawn() {
+fn clock_skew_and_missing_events_are_reported() {
     let log = "10:00:05 a {\"a\":2} asks\n10:00:03 b {\"a\":2,\"b\":1} hears\n";
     let (from, to) = (file("skew.log", log), file("skew.svg", ""));
     for answer in [lightcone(&["import", &from]), lightcone(&["draw", &from, "--svg", &to])] {
@@ -195,7 +196,7 @@ fn skew_and_gaps_are_told_and_skew_is_drawn() {
 }
 
 #[test]
-fn a_long_figure_grows_until_every_event_has_its_stamp() {
+fn long_figure_grows_to_fit_every_timestamp() {
     let exam = "a -> b +2: x\nc -> b: y\nb: z\nb -> d: w\n".repeat(16);
     let (from, to) = (file("long.txt", &exam), file("long.svg", ""));
     for more in [&["--clock", "vector"][..], &["--clock", "vector", "--down"]] {
@@ -219,7 +220,7 @@ fn a_card_with_a_long_name_has_no_stray_ellipsis() {
 }
 
 #[test]
-fn a_diagram_of_a_markdown_file_is_drawn_with_its_remarks() {
+fn sequence_diagrams_in_markdown_are_drawn_with_warnings() {
     let notes = "```mermaid\nsequenceDiagram\nloop daily\nShop->>Depot: Send parcel\nend\n```\nProse.\n## Return\n\
                  ```plantuml\nDepot <- Van ++: Deliver parcel\n```\n";
     let from = file("notes.md", notes);

@@ -1,4 +1,4 @@
-//! Links on the command line: what a session shared is what comes out.
+//! Checks that `run --link` reproduces the session that was shared.
 
 use lightcone::app::{Axis, Link, Model, Msg, Sight, ViewAs};
 use lightcone::base::NodeId;
@@ -7,7 +7,7 @@ use lightcone::sim::Act;
 
 use super::{json, lightcone as run, number, refused, rows, word};
 
-/// A session in which the first letter was dropped and Bob was paused.
+/// Returns a session in which the first message was dropped and Bob was paused.
 fn session() -> Model {
     let mut model = Model::new(scenes::find("crossed-letters").expect("the first scene"));
     while model.engine().in_flight().is_empty() {
@@ -31,7 +31,7 @@ fn a_link_gives_the_run_that_was_shared() {
     assert_eq!(shared["tape"][0]["act"], "drop");
     assert_eq!(shared["tape"][1], serde_json::json!({"after_turn": 2, "act": "pause", "node": 1}));
     assert_eq!(rows(&shared, "messages")[0]["state"], "lost");
-    // Without a number of turns it goes on to the scene's own end, as the page would.
+    // Without `--turns`, the run continues to the end of the scene, as it would in the browser.
     while model.engine().ended().is_none() {
         model.update(Msg::Step);
     }
@@ -41,7 +41,7 @@ fn a_link_gives_the_run_that_was_shared() {
 }
 
 #[test]
-fn a_text_shows_what_the_link_s_node_sees() {
+fn text_output_uses_the_observer_stored_in_the_link() {
     let lines = |sight: Option<Sight>, axis: Axis| -> Vec<String> {
         let mut link = session().link();
         link.view.view_as = sight.map_or(ViewAs::Outside, |sight| ViewAs::Node(NodeId(1), sight));
@@ -59,21 +59,21 @@ fn a_text_shows_what_the_link_s_node_sees() {
         assert!(seen[0].contains("Bob") && seen[0].contains(word), "{}", seen[0]);
         assert!(seen[1].contains("wall clock") && !seen.iter().any(|line| line.contains("true time")));
         assert!(!seen.iter().any(|line| line.contains("dropped") || line.contains("under way")));
-        // Nothing of alice's reached bob, so that either way his own events are all there is.
+        // Nothing from Alice reached Bob, so both views contain only his own events.
         assert!(seen[2..].iter().all(|line| line.contains("Bob · ")), "{seen:?}");
         assert_eq!(seen.len() - 2, trace.events().filter(|&event| trace.node(event) == NodeId(1)).count());
     }
 }
 
 #[test]
-fn a_whole_address_will_do_as_a_link() {
+fn link_option_accepts_a_full_url() {
     let link = session().link().write();
     let address = format!("https://course.example/lightcone/{link}");
     assert_eq!(run(&["run", "--link", &address]).out, run(&["run", "--link", &link]).out);
 }
 
 #[test]
-fn a_run_that_drifted_is_said_and_still_shown() {
+fn hash_mismatch_warns_but_still_prints_the_run() {
     let model = session();
     let link = Link { hash: "0123abcd".to_owned(), ..model.link() }.write();
     let answer = run(&["run", "--link", &link]);
@@ -81,12 +81,12 @@ fn a_run_that_drifted_is_said_and_still_shown() {
     let now = model.trace().hash().short();
     assert!(answer.err.contains("0123abcd") && answer.err.contains(&now), "{}", answer.err);
     assert_eq!(answer.err.lines().count(), 1);
-    // Where the link was made is not reached, so there is nothing to compare.
+    // The run stops before the link's position, so the hashes are not compared.
     assert_eq!(run(&["run", "--link", &link, "--turns", "1"]).err, "");
 }
 
 #[test]
-fn an_act_whose_target_does_not_exist_is_refused() {
+fn link_with_an_impossible_action_is_rejected() {
     let mut link = session().link();
     let mut actions = link.spec.tape.actions().to_vec();
     actions[1].act = Act::Resume(NodeId(1));
@@ -95,7 +95,7 @@ fn an_act_whose_target_does_not_exist_is_refused() {
 }
 
 #[test]
-fn acts_that_never_have_their_turn_are_said() {
+fn actions_after_the_end_of_the_run_produce_a_warning() {
     let mut link = session().link();
     let mut actions = link.spec.tape.actions().to_vec();
     actions[1].after_turn = 1_000;

@@ -1,4 +1,4 @@
-//! `serve` with a made-up site. `tests/browser/reload.test.mjs` has the real page.
+//! Tests the `serve` command with a stub site. `tests/browser/reload.test.mjs` covers the real page.
 
 use std::fs;
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
@@ -8,12 +8,13 @@ use std::process::{Child, ChildStdout, Command, Stdio};
 
 use super::refused;
 
-/// The program, serving `site` with the lessons of `own`, both in a temporary folder.
+/// A running `lightcone serve` process, and the temporary folder with its site (`site`) and custom lessons
+/// (`own`).
 struct Serving {
     folder: PathBuf,
     process: Child,
     address: String,
-    /// Kept open: a closed pipe ends the program.
+    /// The server's stdout. It is kept open because a closed pipe would stop the server.
     _out: BufReader<ChildStdout>,
 }
 
@@ -46,7 +47,7 @@ impl Serving {
         fs::write(self.folder.join(file), text).expect("a file");
     }
 
-    /// The whole response to a request with this header.
+    /// Sends a GET request with the given header and returns the raw response.
     fn ask(&self, path: &str, header: &str) -> String {
         let mut stream = TcpStream::connect(&self.address).expect("it listens");
         write!(stream, "GET {path} HTTP/1.1\r\n{header}\r\n\r\n").expect("it reads");
@@ -55,7 +56,7 @@ impl Serving {
         answer
     }
 
-    /// The body of the response.
+    /// Sends a GET request and returns the response body.
     fn get(&self, path: &str) -> String {
         self.ask(path, "Accept-Encoding: br").split_once("\r\n\r\n").expect("a head").1.to_owned()
     }
@@ -81,7 +82,7 @@ fn a_site_is_served_on_loopback_unchanged_and_without_its_compressed_copies() {
 }
 
 #[test]
-fn own_lessons_lie_over_the_site_and_make_the_course() {
+fn custom_lessons_override_the_site_and_define_the_course() {
     let serving = Serving::start("lessons", &["--lessons", "own"]);
     assert_eq!(serving.get("/course.txt"), "site course.txt");
     for file in ["c.md", "b.md", "README.md", ".#b.md", "grades.csv", "drafts/d.md"] {
@@ -100,7 +101,7 @@ fn own_lessons_lie_over_the_site_and_make_the_course() {
 }
 
 #[test]
-fn the_version_changes_with_a_lesson_or_the_course_and_with_nothing_else() {
+fn reload_version_changes_only_with_lessons_or_the_course_list() {
     let serving = Serving::start("reload", &["--lessons", "own"]);
     for (file, text, is_change) in [
         ("a.md", "one", true),
@@ -117,7 +118,7 @@ fn the_version_changes_with_a_lesson_or_the_course_and_with_nothing_else() {
 }
 
 #[test]
-fn what_cannot_be_served_is_refused_with_the_way_out() {
+fn invalid_serve_arguments_are_rejected_with_a_hint() {
     if !cfg!(feature = "page") {
         refused(&["serve"], &["--features page", "--site DIR", "lightcone-site.zip", "cargo xtask build"]);
     }
@@ -127,7 +128,7 @@ fn what_cannot_be_served_is_refused_with_the_way_out() {
 }
 
 #[test]
-fn a_request_for_another_host_gets_no_file() {
+fn request_with_a_foreign_host_header_is_forbidden() {
     let serving = Serving::start("hosts", &["--lessons", "own"]);
     serving.save("own/exam.md", "unpublished");
     let answer = |host: &str| serving.ask("/lessons/exam.md", &format!("Host: {host}"));
@@ -164,7 +165,7 @@ fn a_request_for_another_host_gets_no_file() {
 }
 
 #[test]
-fn the_content_type_follows_the_extension_in_any_capitals() {
+fn content_type_matches_the_extension_case_insensitively() {
     let serving = Serving::start("types", &[]);
     for (file, wanted) in [
         ("a.PNG", "image/png"),

@@ -1,4 +1,4 @@
-//! The layout of lettered diagrams.
+//! Tests the layout of diagrams with named events, as drawn by the figure editor.
 
 use lightcone_app::editor::{Editor, Stamps};
 use lightcone_diagram::instruments::Rect;
@@ -9,7 +9,7 @@ use super::Dice;
 use crate::players::flaws::{Rules, Survey, extent};
 
 #[test]
-fn stamps_overlap_nothing_and_a_tap_finds_each_event() {
+fn timestamps_never_overlap_and_every_event_is_tappable() {
     let mut survey = Survey::new("#draw stamps", 9);
     for seed in 0..120 {
         let mut dice = Dice::new(seed);
@@ -68,7 +68,7 @@ fn a_message_to_a_lane_that_is_down_ends_at_its_dotted_line() {
 }
 
 #[test]
-fn on_a_phone_a_crash_moves_no_event() {
+fn adding_a_crash_does_not_shift_events_on_a_phone() {
     let last = |source: &str| {
         Editor::new(source, Stamps::Vector).diagram().lay_out(&Viewport::new(376.0, 600.0)).dot(2)
     };
@@ -103,7 +103,7 @@ fn an_arrow_bends_around_an_event_on_a_lane_between_its_ends() {
 }
 
 #[test]
-fn in_an_exam_a_selected_event_has_no_cones_and_no_relations() {
+fn exam_mode_hides_causal_hints_for_the_selected_event() {
     let source = "P [a] -> Q [b]\nQ [c]";
     for (mut editor, has_aids) in
         [(Editor::new(source, Stamps::None), true), (Editor::unaided(source), false)]
@@ -116,7 +116,7 @@ fn in_an_exam_a_selected_event_has_no_cones_and_no_relations() {
     }
 }
 
-/// A figure with labels, long names, losses, messages from and to the outside, a crash and cuts.
+/// Generates a dense random figure with labels, long names, lost and external messages, a crash and cuts.
 fn crowded(dice: &mut Dice, stamps: Stamps) -> Editor {
     let lanes = 2 + dice.below(4);
     let mut source = format!("lanes {}\n", ["P", "Q", "R", "S", "T"][..lanes].join(", "));
@@ -154,7 +154,7 @@ fn bounds(figure: &Figure) -> Rect {
 const WORDS: [&str; 5] = ["stamp", "label", "chip", "callout", "lane-name"];
 
 #[test]
-fn no_stamp_label_or_handle_covers_an_arrowhead_or_a_label_and_a_file_has_the_same_layout() {
+fn dense_figures_have_no_overlaps_and_export_with_the_same_layout() {
     let (mut survey, mut distances) = (Survey::new("#draw", 5), Vec::new());
     for (seed, stamps) in (0..60).flat_map(|seed| [(seed, Stamps::Lamport), (seed, Stamps::Vector)]) {
         let editor = crowded(&mut Dice::new(seed), stamps);
@@ -172,7 +172,7 @@ fn no_stamp_label_or_handle_covers_an_arrowhead_or_a_label_and_a_file_has_the_sa
             assert_eq!((boxes(&file, &WORDS), boxes(&file, &["arrow"])), (words, heads), "{context}");
             assert!(boxes(&file, &["handle"]).is_empty());
             survey.forbid(&context, Rules::lettered(whole.radius).flaws(&file));
-            // What is in sight does not depend on what is left out beyond it.
+            // Culling off-screen elements must not change the layout of visible ones.
             let in_sight = |rect: &Rect| rect.x < room.0 && rect.y < room.1;
             assert!(layout.boxes().filter(in_sight).eq(whole.boxes().filter(in_sight)), "{context}");
             for (event, stamp) in whole.stamps.iter().flatten().enumerate() {
@@ -189,7 +189,7 @@ fn no_stamp_label_or_handle_covers_an_arrowhead_or_a_label_and_a_file_has_the_sa
     survey.finish();
 }
 
-/// Whether a point lies in a polygon, by the number of edges to its right.
+/// Returns whether a point lies inside a polygon, by ray casting.
 fn is_inside(at: Point, corners: &[Point]) -> bool {
     let edges = corners.iter().zip(corners.iter().cycle().skip(1));
     let level = edges.filter(|(from, to)| (from.y > at.y) != (to.y > at.y));
@@ -235,7 +235,7 @@ fn a_concurrent_event_is_dashed_and_clear_of_both_cones() {
 }
 
 #[test]
-fn on_a_phone_no_stamp_hides_an_arrow_on_screen_or_in_a_file() {
+fn timestamps_never_hide_arrows_at_phone_size() {
     let (mut faint, mut all) = (0, 0);
     for (seed, stamps) in (0..100).flat_map(|seed| [(seed, Stamps::Lamport), (seed, Stamps::Vector)]) {
         let editor = crowded(&mut Dice::new(seed), stamps);

@@ -1,4 +1,4 @@
-//! Strokes in, places of events out.
+//! Tests that strokes produce events at the expected positions.
 
 use lightcone_engine::sim::MessageState;
 use lightcone_formats::notation::{self, Figure, INSTANT};
@@ -9,7 +9,7 @@ use crate::sketch::{link, read_link};
 
 const EMPTY: &str = "lanes alice, bob, carol\n";
 
-/// Typed with the liberties that the notation allows.
+/// A figure source that uses the notation's optional and lenient syntax.
 const TYPED: &str = "Title: typed\nLanes: alice bob carol\n// a remark\n- alice -> bob: issue #7 # a remark\r\n\
     Wait 3 # idle\nbob: waves & carol @10:00\nalice -> bob +2 & carol -> bob +2\n";
 
@@ -29,13 +29,13 @@ fn pin(stroke: Stroke, text: &str) -> Result<String, &'static str> {
     stroke.pin(text, &read(text).trace)
 }
 
-/// Lane, time and label of each event.
+/// Returns the lane, time and label of each event.
 fn events(text: &str) -> Vec<(usize, u64, String)> {
     let trace = read(text).trace;
     trace.events().map(|event| (trace.node(event).index(), trace.at(event).0, trace.label(event))).collect()
 }
 
-/// Strokes that cross one another, pass through events and hit taken spots.
+/// Generates strokes that cross each other, pass through events and land on occupied positions.
 fn strokes() -> impl Iterator<Item = Stroke> {
     (0..40_u32).map(|nth| {
         let (lane, instant) = (nth as usize % 3, nth * 7 % 23);
@@ -73,12 +73,12 @@ fn no_stroke_moves_or_renames_an_event() {
 }
 
 #[test]
-fn a_mark_stands_where_the_pointer_was_and_stays_there() {
+fn events_appear_under_the_pointer_and_do_not_move() {
     for viewport in [WIDE, TALL] {
         let empty = viewport.stage(&read(EMPTY)).picture;
         let point = |spot| place(&empty, &read(EMPTY).trace, spot).expect("a lane");
         let (mut text, mut wanted) = (EMPTY.to_owned(), Vec::new());
-        // The second passes through the first, and the third ends far out of sight.
+        // The second stroke passes through the first, and the third ends far outside the viewport.
         for (stroke, ends) in [
             (Stroke::Event(spot(1, 3)), vec![spot(1, 3)]),
             (Stroke::Message(spot(0, 1), spot(2, 5)), vec![spot(0, 1), spot(2, 5)]),
@@ -106,7 +106,7 @@ fn a_message_is_lost_in_the_direction_of_its_drag() {
     for viewport in [WIDE, TALL] {
         let figure = read(EMPTY);
         let picture = viewport.stage(&figure).picture;
-        // `across` counts lanes from alice's.
+        // `across` is measured in lanes, starting from alice's.
         let drag = |from: usize, across: f64| {
             let (x, y) = place(&picture, &figure.trace, spot(0, 4)).expect("a lane");
             Stroke::dragged(&picture, spot(from, 1), x, y + across * picture.frame.gap).expect("a stroke")
@@ -127,7 +127,7 @@ fn a_message_is_lost_in_the_direction_of_its_drag() {
 }
 
 #[test]
-fn an_answer_leaves_after_the_arrival_that_it_is_drawn_from() {
+fn reply_drawn_from_a_receive_event_is_sent_after_it() {
     let asked = pin(Stroke::Message(spot(0, 0), spot(1, 2)), EMPTY).expect("it is drawn");
     let trace = read(&pin(Stroke::Message(spot(1, 2), spot(0, 5)), &asked).expect("it is drawn")).trace;
     let [ask, answer] = [spot(0, 0), spot(1, 3)].map(|spot| event_at(&trace, spot).expect("an event"));
@@ -144,7 +144,7 @@ fn impossible_strokes_are_refused() {
 }
 
 #[test]
-fn lanes_with_awkward_names_are_drawn_on() {
+fn strokes_work_on_lanes_with_awkward_names() {
     for name in ["wait", "Title", "pinned", "1.", "ground station", "m1"] {
         let text = empty(&[name.to_owned(), "b".to_owned()]);
         let text = pin(Stroke::Event(spot(0, 0)), &text).expect("it is drawn");
@@ -164,7 +164,7 @@ fn a_lane_is_added_below_the_others() {
 }
 
 #[test]
-fn a_link_brings_the_figure() {
+fn figure_round_trips_through_a_link() {
     let text = empty(&["ann".to_owned(), "ben 2".to_owned()]);
     assert_eq!(text, "lanes ann, \"ben 2\"\n");
     assert_eq!(read_link(&link(&text)), Some(text));

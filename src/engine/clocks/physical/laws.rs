@@ -1,5 +1,5 @@
-//! The laws of an oscillator, on random lives of a clock, against an oracle that remembers everything and
-//! computes with 128 bits.
+//! Property tests of the oscillator under random adjustments. The oracle keeps the full history and uses
+//! 128-bit arithmetic.
 
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -7,7 +7,7 @@ use proptest::prelude::*;
 use super::*;
 use crate::base::Duration;
 
-/// One thing that happens to a clock.
+/// One adjustment to a clock.
 #[derive(Clone, Copy, Debug)]
 enum Change {
     Step(i64),
@@ -16,14 +16,14 @@ enum Change {
     SetWall(i64),
 }
 
-/// A clock that keeps its whole history and adds it up anew for every question.
+/// A reference clock that stores its whole history and recomputes every reading from it.
 struct Naive {
     spec: ClockSpec,
     history: Vec<(u64, Change)>,
 }
 
 impl Naive {
-    /// Ticks, rounded down only once, at the end.
+    /// Returns the tick count at the time `at`, rounding down only once, at the end.
     fn count(&self, at: u64) -> i128 {
         let (mut since, mut drift, mut billionths) = (0, self.spec.drift_ppb, 0_i128);
         let mut pass = |until: u64, drift: i64, since: &mut u64| {
@@ -95,7 +95,7 @@ fn changes() -> impl Strategy<Value = Change> {
     ]
 }
 
-/// Gaps of all magnitudes, from nothing to ten days.
+/// Generates time gaps of all magnitudes, from zero to about ten days.
 fn gaps() -> impl Strategy<Value = u64> {
     prop_oneof![0..3_u64, 0..2_000_000_000_u64, 0..900_000_000_000_000_u64]
 }
@@ -112,7 +112,7 @@ fn apply(clock: &mut Oscillator, at: u64, change: Change) {
 
 proptest! {
     #[test]
-    fn readings_are_the_oracles(spec in specs(), life in vec((gaps(), changes(), gaps()), 0..12)) {
+    fn readings_match_the_reference_clock(spec in specs(), life in vec((gaps(), changes(), gaps()), 0..12)) {
         let mut clock = Oscillator::new(spec);
         let mut naive = Naive { spec, history: Vec::new() };
         let mut at = 0;
@@ -164,7 +164,7 @@ proptest! {
     }
 
     #[test]
-    fn a_timer_runs_out_at_the_first_instant_it_may(
+    fn timer_expires_at_the_earliest_valid_instant(
         spec in specs(), set_at in gaps(), drift in -MAX_DRIFT_PPB..=MAX_DRIFT_PPB, now in gaps(), local in gaps(),
     ) {
         let mut clock = Oscillator::new(spec);
@@ -177,7 +177,7 @@ proptest! {
     }
 
     #[test]
-    fn a_wall_reading_is_reached_at_the_first_instant_it_may(
+    fn true_when_wall_returns_the_earliest_matching_instant(
         spec in specs(), now in gaps(), by in -(1_i64 << 30)..(1 << 30), ahead in -(1_i64 << 40)..(1 << 45),
     ) {
         let mut clock = Oscillator::new(spec);

@@ -1,8 +1,9 @@
-//! `check` on long histories, and on those that were cut from longer ones.
+//! Tests the `check` command on long histories and on excerpts of longer ones.
 
 use super::*;
 
-/// Operations one after the other, each as `f value`, by the clients in turn.
+/// Builds a history of non-overlapping operations, each given as `f value`, assigned round-robin to five
+/// clients.
 fn serial(operations: impl IntoIterator<Item = String>) -> String {
     let both = |(nth, it): (usize, String)| {
         edn(&[&format!("{} invoke {it}", nth % 5), &format!("{} ok {it}", nth % 5)])
@@ -11,8 +12,8 @@ fn serial(operations: impl IntoIterator<Item = String>) -> String {
 }
 
 #[test]
-fn a_read_skew_is_named_among_other_transactions() {
-    // Blind writes on six keys leave the search very many orders.
+fn read_skew_is_identified_in_a_long_history() {
+    // Blind writes to six keys give the search very many orderings to consider.
     let others = |from: usize| {
         (from..from + 150).map(|nth| {
             format!(
@@ -39,7 +40,7 @@ fn a_read_skew_is_named_among_other_transactions() {
 }
 
 #[test]
-fn the_text_abridges_long_orders_and_values_and_json_has_them_whole() {
+fn long_output_is_truncated_in_text_but_complete_in_json() {
     let list = (1..=500).map(|it| it.to_string()).collect::<Vec<_>>().join(" ");
     let appends = || (1..=500).map(|it| format!("txn [[:append :x {it}]]"));
     let sentence = "a long value ".repeat(500);
@@ -56,7 +57,7 @@ fn the_text_abridges_long_orders_and_values_and_json_has_them_whole() {
 }
 
 #[test]
-fn a_history_cut_from_the_middle_gets_advice_that_mends_it() {
+fn history_excerpt_gets_a_working_hint_about_initial_values() {
     let told = |operations: &[&str], flags: &[&str]| {
         let path = file("middle.edn", &serial(operations.iter().map(|&it| it.to_owned())));
         lightcone(&[&["check", &path], flags].concat())
@@ -66,7 +67,7 @@ fn a_history_cut_from_the_middle_gets_advice_that_mends_it() {
     assert_eq!(told(&cut, &["--initial", "4"]).status, 0);
     let two_keys = ["write [:a 1]", "write [:b 2]", "read [:a 4]", "read [:b 7]"];
     assert!(told(&two_keys[2..], &[]).out.contains("begin it with a write of each key's initial value"));
-    // No first value explains a read behind a write, nor one that differs from the value stated.
+    // No initial value can explain a read that follows a write, or one that contradicts `--initial`.
     for answer in [told(&["write 5", "read 4"], &[]), told(&two_keys, &[]), told(&cut, &["--initial", "3"])] {
         assert!(answer.out.contains("never written") && !answer.out.contains("--initial"), "{}", answer.out);
     }

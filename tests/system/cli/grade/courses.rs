@@ -1,4 +1,5 @@
-//! `grade`: the course and the editions that a hand-in is graded against, and the remarks on it.
+//! Tests which course and lesson editions `grade` uses for a hand-in, and the notes that it adds to the
+//! report.
 
 use std::fs;
 
@@ -8,7 +9,7 @@ use lightcone::app::lesson_file;
 
 use super::{Folder, RIGHT, THRUSTER, file};
 
-/// All six points of the lesson as it was in `9f2a4489`.
+/// Hand-in lines that earn all six points of the `fallacies` lesson in release `9f2a4489`.
 const FALLACIES: &str = "lesson fallacies\n- working+\n- break+ run acts=AQ0DAQABAA\n- delay+ answer 3\n\
     - pay-twice+ run secure=broken\n- retries+ answer 3\n- break-again+ run bandwidth=broken latency=broken\n\
     - remedy+ answer 2\n- >summary+";
@@ -16,7 +17,7 @@ const FALLACIES: &str = "lesson fallacies\n- working+\n- break+ run acts=AQ0DAQA
 const OWN: &str =
     "# Ours\n\n## Twice? {#twice}\n\n- No\n- **Yes**\n\n```run\nscene: thruster\nuntil: the end\n```\n";
 
-/// The line with which a hand-in names the edition of a lesson.
+/// Returns the `edition` line that identifies this version of a lesson in a hand-in file.
 fn edition(id: &str, text: &str) -> String {
     let lesson = lesson_file::read(&format!("{id}.md"), text).expect("a lesson");
     format!("edition {id} {}\n", Tasks::new(lesson.id, &lesson.lesson, &lesson.ids).fingerprint)
@@ -31,9 +32,10 @@ fn has(text: &str, part: &str) {
     assert!(text.contains(part), "no {part:?} in:\n{text}");
 }
 
-/// It fails if a task has changed without a new id. One command grades all, so that a run in several files is replayed once.
+/// Fails if a lesson task changed without getting a new ID. All files are graded by one command, so that runs
+/// they share are replayed only once.
 #[test]
-fn a_perfect_hand_in_of_any_release_is_perfect_without_further_files() {
+fn perfect_hand_ins_of_all_releases_get_full_marks() {
     let releases = &RELEASES[1..];
     let fixture = |release, name| {
         fs::read_to_string(format!("tests/released/data/{release}/whole-course.{name}.txt"))
@@ -48,7 +50,7 @@ fn a_perfect_hand_in_of_any_release_is_perfect_without_further_files() {
     for ((release, text), row) in releases.iter().zip(&texts).zip(&rows[1..]) {
         let all = text.matches("+ answer ").count() + text.matches("+ run").count();
         let mut wanted = format!("points {all}\nof {all}\nsteps:retired 0\n");
-        // The grades of an older file are those of `--lessons`.
+        // For older files, the fixture's grades only apply with `--lessons`.
         if text.contains("\nedition ") {
             wanted += &fixture(release, "grades");
         }
@@ -61,9 +63,10 @@ fn a_perfect_hand_in_of_any_release_is_perfect_without_further_files() {
     }
 }
 
-/// `d223fa9d` has the same steps in this lesson, and a course of 263 points.
+/// Release `d223fa9d` has the same steps in this lesson, but choosing it would give a course total of 263
+/// points.
 #[test]
-fn a_file_that_names_no_course_is_of_a_release_that_named_none() {
+fn hand_in_without_a_course_is_matched_to_an_older_release() {
     let whole =
         fs::read_to_string("tests/released/data/448f7403/whole-course.hand-in.txt").expect("a fixture");
     let first = whole.split("\nlesson answer-first").next().expect("a lesson").to_owned() + "\nend\n";
@@ -117,7 +120,7 @@ fn each_file_is_graded_against_its_own_course_unless_the_teacher_gives_one() {
 }
 
 #[test]
-fn a_teachers_lesson_is_named_when_it_is_missing_or_its_tasks_have_changed() {
+fn missing_or_changed_custom_lesson_is_reported() {
     let work = file("Ada", &format!("course Week 3\n{}lesson ours\n- twice+ answer 2", edition("ours", OWN)));
     let grade = |lesson: &str, args: &[&str]| {
         Folder::new("changed", &[("lessons/ours.md", lesson.as_bytes()), ("a.txt", &work)]).grade(args)
@@ -131,7 +134,7 @@ fn a_teachers_lesson_is_named_when_it_is_missing_or_its_tasks_have_changed() {
 }
 
 #[test]
-fn equal_programs_and_restored_work_are_remarked_on_and_keep_their_points() {
+fn duplicate_programs_and_restored_work_are_flagged_but_keep_points() {
     let right = fs::read_to_string("tests/challenges/once/right.txt").expect("a solution");
     let work = |more: &str| format!("text challenge-once/solve 1\n| {}{more}", right.replace('\n', "\n| "));
     let files: [(&str, &[u8]); 7] = [
