@@ -27,7 +27,7 @@ const STORED = {
 
 pageTest("the link to each ready course lists its lessons", { guided: true, ...BLANK }, async ({ another }) => {
   for (const query of lines("course-links.txt")) {
-    const [page, fields] = [await another({ query }), new URLSearchParams(query)];
+    const [page, fields] = [await another({ query }), new URLSearchParams(query.split("#")[0])];
     await page.getByRole("heading", { name: fields.get("title"), level: 1 }).waitFor();
     const tiles = () => page.locator("main a.tile").evaluateAll((all) => all.map((tile) => tile.hash.slice(1)));
     await eventually.deepEqual(tiles, fields.getAll("lessons").flatMap((list) => list.split(",")));
@@ -35,7 +35,7 @@ pageTest("the link to each ready course lists its lessons", { guided: true, ...B
   }
 });
 
-pageTest("stored work on the ready course is handed in again", { ...STORED, query: lines("course-links.txt")[0], hash: "#course" }, async ({ page }) => {
+pageTest("stored work on the ready course is handed in again", { ...STORED, query: lines("course-links.txt")[0] }, async ({ page }) => {
   const { text } = await saved(button(await openHandIn(page), "Save the file"));
   // The format's version and the learner's current step may differ.
   const [written, released] = [text, fixture("page.hand-in.txt")].map((file) => file.replaceAll("- >", "- ").split("\n").slice(1));
