@@ -1,4 +1,5 @@
-//! Free play: every scene of up to five nodes and every kind of program on a board, and its address.
+//! Tests free play, in which the user picks every move, on all scenes of up to five nodes and all kinds of
+//! program, including its URLs.
 
 use lightcone::app::puzzle::free::{self, FreePlay, goals};
 use lightcone::app::puzzle::{Address, Game, GameMsg, Mood};
@@ -32,7 +33,7 @@ fn with_all_faults(mut run: RunSpec) -> RunSpec {
     run
 }
 
-/// Goes through the address's text, as the page does.
+/// Opens a free-play game after round-tripping `address` through its URL fragment, as the page does.
 fn open(address: Address) -> (FreePlay, Game) {
     let Route::Step(address) = Route::parse(&Route::Step(address).to_fragment(), &|_| None) else {
         panic!("no Step")
@@ -47,7 +48,7 @@ fn waiting(board: &Board) -> Vec<MessageRef> {
     board.waiting().iter().map(|message| message.name).collect()
 }
 
-/// Makes a move, and checks that its column holds that move and nothing else.
+/// Plays a move, and asserts that the new board column contains only the events caused by that move.
 fn play_lawfully(board: &mut Board, made: Move, at: &str) {
     let (before, cue) = (waiting(board), board.cue());
     let timer = made.node().and_then(|node| board.timer(node));
@@ -94,7 +95,7 @@ fn play_lawfully(board: &mut Board, made: Move, at: &str) {
     assert_eq!(gone, Vec::from_iter(made.message().filter(|_| made.verb() != Verb::Copy)), "{at}");
 }
 
-/// Mostly lets something happen, so that a game gets far.
+/// Picks a random legal move. Faults are chosen only one time in six, so that the game makes progress.
 fn any_move(board: &Board, draw: &mut Draw) -> Option<Move> {
     let is_fault = |offer: &Move| matches!(offer.verb(), Verb::Lose | Verb::Copy | Verb::Restart);
     let (faults, others): (Vec<Move>, Vec<Move>) = board.offers().into_iter().partition(is_fault);
@@ -212,7 +213,7 @@ fn a_full_inbox_has_pages_that_hold_every_message_and_a_game_has_an_end() {
 #[test]
 fn a_scene_tells_the_claim_that_a_game_has_broken() {
     let mood = |game: &str| FreePlay::read(game).expect("a scene").game().0.caption().mood;
-    // With another dial the run has no goal.
+    // With a non-default dial, the run has no predefined goal.
     let run = free::address(&scene("thruster").with_dials(&[("thruster.window", "1")]).expect("a dial")).game;
     assert_eq!(mood(&format!("{run}/s-c0.1.0-d0.1.0")), Mood::Plain);
     assert_eq!(mood(&format!("{run}/s-c0.1.0-d0.1.0-d0.1.0.1")), Mood::Harm);

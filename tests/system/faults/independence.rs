@@ -1,4 +1,5 @@
-//! A held assumption is an absent fault, and flipping one switch moves nobody else's draws.
+//! Checks that a disabled fault has no effect, and that toggling one fault does not change the random numbers
+//! of the others.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -16,8 +17,8 @@ fn all_broken() -> Vec<&'static str> {
     faults::ALL.iter().map(|entry| entry.id).collect()
 }
 
-/// Wild enough that everything happens within a second. Bursts and flaps are left out where draws are
-/// compared: whether a packet meets one depends on when it sets out.
+/// Dial values high enough that their effects all occur within a second. Loss bursts and link flaps are
+/// excluded from comparisons, because whether a packet meets one depends on when it is sent.
 const WILD: &[(&str, i64)] = &[
     ("reliable.loss", 100_000),
     ("reliable.duplicate", 200_000),
@@ -34,7 +35,7 @@ const WILD: &[(&str, i64)] = &[
     ("topology.every", 100_000_000),
     ("topology.handover", 20_000_000),
     ("topology.ttl", 50_000_000),
-    // What is compared is of the same length and under way within the run.
+    // Keep message sizes equal across runs, and the narrow links fast enough for the length of the run.
     ("homogeneous.codecs", 0),
     ("homogeneous.narrow-delay", 20_000_000),
     ("homogeneous.narrow-capacity", 100_000),
@@ -51,7 +52,7 @@ fn a_held_assumption_is_an_absent_fault() {
         let with_it = faults_with(&broken, WILD);
         let mut without = with_it.clone();
         without.retain(|fault| fault.entry.id != held.id);
-        // Where the dials of an absent fault stand cannot matter either.
+        // The dial values of a disabled fault must not matter either.
         let mut turned = with_it.clone();
         for fault in turned.iter_mut().filter(|fault| fault.entry.id == held.id) {
             fault.dials = fault.entry.dials.iter().map(|dial| dial.most).collect();
@@ -76,7 +77,7 @@ fn each_broken_assumption_changes_the_run() {
     }
 }
 
-/// Notes every packet on every hop and does nothing, so that it is known which packets there were.
+/// A fault that only records each packet on each hop, so that the trace lists every packet.
 #[derive(Clone, Debug)]
 struct Witness;
 
@@ -98,10 +99,12 @@ static WITNESS: FaultEntry = FaultEntry {
     make: |_| Box::new(Witness),
 };
 
-/// A packet on a hop, by the name that it has in every run.
+/// An ID for one hop of a packet that is stable across runs:
+/// `(sender, receiver, sequence number, copy, hop)`.
 type Name = (NodeId, NodeId, u32, u16, u16);
 
-/// What one fault did to each packet that it was offered.
+/// Returns the effects of `fault` on each packet hop, excluding packets that something else dropped on that
+/// hop.
 fn fates(engine: &Engine, fault: &str) -> BTreeMap<Name, Vec<(String, u64, Outcome)>> {
     let trace = engine.trace();
     let mut all: BTreeMap<Name, Vec<_>> = BTreeMap::new();
@@ -126,7 +129,7 @@ fn flipping_one_switch_leaves_the_draws_of_the_others_alone() {
     let base = all_broken();
     let with_witness = |broken: &[&str]| {
         let mut faults = faults_with(broken, WILD);
-        // The checksum is looked at by the receiver, where a packet has no hop.
+        // Checksums are verified at the receiver, outside any hop.
         faults.insert(0, FaultSetting { entry: &WITNESS, is_held: false, dials: Vec::new() });
         run(Setup { seed: Seed(5), ..setup(faults) })
     };
@@ -137,12 +140,12 @@ fn flipping_one_switch_leaves_the_draws_of_the_others_alone() {
         assert_ne!(all.trace().hash(), other.trace().hash());
         for fault in ["reliable", "latency"].into_iter().filter(|id| *id != flipped) {
             let (one, two) = (fates(&all, fault), fates(&other, fault));
-            // What the attacker sends is nobody's, and another message in another run.
+            // Skip the attacker's messages, which do not correspond between runs.
             let is_both = |name: &&Name| two.contains_key(*name) && name.0 < NodeId(6);
             let both: Vec<&Name> = one.keys().filter(is_both).collect();
             let touched = both.iter().filter(|name| !one[**name].is_empty()).count();
             assert!(touched > 50, "{touched} packets of both runs were touched by {fault}");
-            // How far it is to the next relay is not drawn: it depends on where the relays are at that time.
+            // The distance delay is not random: it depends on the relays' current positions.
             let drawn = |fate: &[(String, u64, Outcome)]| {
                 fate.iter().filter(|(effect, ..)| effect != "distance").cloned().collect::<Vec<_>>()
             };
@@ -176,7 +179,7 @@ fn turning_one_dial_leaves_the_draws_of_the_others_alone() {
         let engine = run(setup(faults_with(&["reliable"], &dials)));
         fates(&engine, "reliable")
     };
-    // What is compared comes after a loss in the order of draws, and must not move with it.
+    // The compared effects are sampled after the loss, and must not shift when it changes.
     let (one, two) = (effects(("reliable.lag", 20_000_000)), effects(("reliable.burst", 300_000)));
     let of = |fate: &[(String, u64, Outcome)]| {
         fate.iter().filter(|(effect, ..)| effect != "burst").cloned().collect::<Vec<_>>()
@@ -208,7 +211,7 @@ fn a_switch_that_is_flipped_back_and_forth_ends_with_what_it_let_in() {
     assume(&mut engine, true);
     let signed = engine.trace().fates().count();
     let held = engine.now();
-    // What was under way when the faults went may still be lost: to a checksum, or at a node that is down.
+    // Packets in flight when the faults were disabled may still be lost, to a checksum or at a crashed node.
     finish(&mut engine);
     let late: Vec<_> = engine.trace().fates().skip(signed).filter(|entry| entry.link.is_some()).collect();
     assert!(late.iter().all(|entry| entry.effect == "checksum"), "{late:?}");

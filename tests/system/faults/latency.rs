@@ -1,4 +1,4 @@
-//! What `latency` lets in, against closed forms.
+//! Checks the delays of the `latency` fault against closed-form results.
 
 use lightcone::base::Duration;
 use lightcone::sim::{Engine, Setup, Topology};
@@ -8,7 +8,7 @@ use crate::players::{assert_mean, assert_share, beacon, faults_with, run};
 const MILLISECOND: i64 = 1_000_000;
 const JITTER: f64 = 4e6;
 
-/// Distance alone.
+/// Dial values that disable jitter and tail latency, leaving only propagation delay.
 const PLAIN: [(&str, i64); 2] = [("latency.jitter", 0), ("latency.tail", 0)];
 
 fn chain(hops: usize, beats: u64, dials: &[(&str, i64)]) -> Setup {
@@ -16,7 +16,7 @@ fn chain(hops: usize, beats: u64, dials: &[(&str, i64)]) -> Setup {
     beacon(Topology::grid(hops + 1, 1, Duration::micros(1_234)), Duration::millis(1), beats, faults)
 }
 
-/// How long each beat that arrived was under way, in nanoseconds.
+/// Returns the end-to-end delay of each delivered message, in nanoseconds.
 fn delays(engine: &Engine) -> Vec<u64> {
     let trace = engine.trace();
     let both = |message| Some((trace.sent(message)?, trace.first_arrival(message)?));
@@ -24,7 +24,7 @@ fn delays(engine: &Engine) -> Vec<u64> {
     delays.map(|(sent, arrived)| trace.at(arrived).since(trace.at(sent)).0).collect()
 }
 
-/// What was signed with this effect, in nanoseconds.
+/// Returns the size in nanoseconds of every delay that the trace records under the name `effect`.
 fn sizes(engine: &Engine, effect: &str) -> Vec<f64> {
     let signed = engine.trace().fates().filter(|entry| entry.effect == effect);
     signed.map(|entry| entry.size as f64).collect()
@@ -78,7 +78,8 @@ fn uniform_jitter_stays_within_its_bounds_and_fills_them() {
 fn normal_jitter_has_the_shape_of_a_bell_and_stays_within_its_bounds() {
     let jitter = jitter(1);
     assert!(jitter.iter().all(|&size| (0.0..=JITTER).contains(&size)));
-    // A normal distribution cut off at three deviations keeps 0.97334 of its variance: 1 - 6 φ(3) / (2 Φ(3) - 1).
+    // A normal distribution truncated at three standard deviations keeps 0.97334 of its variance: 1 - 6 φ(3)
+    // / (2 Φ(3) - 1).
     let deviation = JITTER / 6.0 * 0.973_34_f64.sqrt();
     assert_mean(&jitter, JITTER / 2.0, deviation, "normal jitter");
     let within = |deviations: f64, expected: f64| {
@@ -90,7 +91,7 @@ fn normal_jitter_has_the_shape_of_a_bell_and_stays_within_its_bounds() {
             "normal jitter near its mean",
         );
     };
-    // erf(1/√2), erf(2/√2) and erf(3/√2): what is left of the table of the normal distribution once cut off.
+    // erf(1/√2) and erf(2/√2), each divided by erf(3/√2) to account for the truncation.
     within(1.0, 0.682_689 / 0.997_300);
     within(2.0, 0.954_500 / 0.997_300);
 }
@@ -147,7 +148,7 @@ fn behind_others_packets_wait_as_pollaczek_and_khinchine_say_and_none_overtakes(
                 trace.fate(m).iter().filter(|e| e.effect == "behind others").map(|e| e.size as f64).sum()
             })
             .collect();
-        // Neighbours find much the same queue, so that the deviation comes from stretches long enough to forget it.
+        // Consecutive waits are correlated, so estimate the error from the means of long batches.
         let stretches: Vec<f64> =
             waits.chunks(1_000).map(|some| some.iter().sum::<f64>() / some.len() as f64).collect();
         let (mean, tolerance) = crate::faults::talker::mean_of_runs(&stretches);

@@ -1,4 +1,4 @@
-//! What `liars` lets in: who lies, how often, and with which face.
+//! Tests the `liars` fault: which nodes lie, how often, and whether they tell each receiver the same lie.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -15,7 +15,7 @@ fn talk(dials: &[(&str, i64)], broken: &[&str]) -> Engine {
     run(gossip(Topology::mesh(NODES, Duration::millis(1)), Duration::secs(2), faults))
 }
 
-/// Of each lie its teller, its hearer and what it said.
+/// Returns the sender, receiver and content of each falsified message that was delivered.
 fn lies(engine: &Engine) -> Vec<(NodeId, NodeId, [u8; 8])> {
     let trace = engine.trace();
     let mut lies = Vec::new();
@@ -83,7 +83,7 @@ fn a_lie_passes_the_checksum_and_a_flipped_bit_of_it_does_not() {
     let checked = trace.fates().filter(|entry| entry.effect == "checksum").count();
     let lies = lies(&engine).len();
     assert!(checked > 50 && lies > 50, "{checked} thrown away, {lies} lies");
-    // What was both a lie and corrupt was a lie when the checksum was made.
+    // The checksum is computed after the lie, so corruption of a lie is still detected.
     let both = |message| {
         let fate = trace.fate(message);
         fate.iter().any(|entry| entry.effect == "lie") && fate.iter().any(|entry| entry.effect == "checksum")

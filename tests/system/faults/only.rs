@@ -1,4 +1,4 @@
-//! Faults that are held back: they do what they may, and nothing else.
+//! Tests `Act::Only`, which restricts a fault to the listed packets and actions.
 
 use std::sync::Arc;
 
@@ -9,12 +9,13 @@ use lightcone::sim::{Act, Action, Engine, EventKind, MessageRef, Position, Recor
 const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);
 
-/// A message from A to B.
+/// Returns a reference to the `nth` message from node A to node B.
 const fn ball(nth: u32) -> MessageRef {
     MessageRef { from: A, to: B, nth, copy: 0 }
 }
 
-/// A long exchange with half of the packets lost and with crashes.
+/// Returns a run with 20 % packet loss, crashes and clock faults, in which the acts of `tape` apply before
+/// the first turn.
 fn spec(tape: Vec<Act>) -> RunSpec {
     let assume = [("reliable", false), ("crashes", false), ("clocks", false)];
     let settings = Settings {
@@ -36,7 +37,7 @@ fn run(spec: &RunSpec) -> Engine {
     engine
 }
 
-/// How often nodes crashed and clocks were set, and the messages that were lost to chance.
+/// Returns the number of crashes in the run, and the messages dropped by random packet loss.
 fn count(engine: &Engine) -> (usize, Vec<MessageRef>) {
     let trace = engine.trace();
     let is_crash = |&event: &lightcone::base::EventId| trace.kind(event) == EventKind::Crash;

@@ -1,4 +1,5 @@
-//! What `reliable` lets in, against closed forms.
+//! Checks the loss, duplication, reordering and corruption of the `reliable` fault against closed-form
+//! results.
 
 use std::sync::Arc;
 
@@ -19,7 +20,7 @@ fn pair(every: Duration, beats: u64, dials: &[(&str, i64)]) -> Setup {
     beacon(Topology::mesh(2, Duration::millis(1)), every, beats, only(dials))
 }
 
-/// Which of the beats were lost, in their order.
+/// Returns whether each message was lost, in send order.
 fn losses(engine: &Engine) -> Vec<bool> {
     let trace = engine.trace();
     trace.message_ids().map(|message| trace.state(message) == MessageState::Lost).collect()
@@ -62,9 +63,9 @@ fn only_bad_links_lose_and_a_link_stays_what_it_is() {
     let engine = run(crate::players::gossip(star, Duration::millis(400), only(&dials)));
     let trace = engine.trace();
     let mut links: std::collections::BTreeMap<_, (bool, bool)> = std::collections::BTreeMap::new();
-    // What one says to oneself takes no link.
+    // A message from a node to itself uses no link.
     for message in trace.message_ids().filter(|&m| trace.sender(m) != trace.receiver(m)) {
-        // The first hop of a message from the rim is its own link to the hub.
+        // The first hop from a leaf is its own link to the hub.
         let Some(link) = engine.topology().link_between(trace.sender(message), A) else { continue };
         let lost = trace.fate(message).iter().any(|e| e.outcome == Outcome::Lost && e.hop == 0);
         let (some_lost, some_passed) = links.entry(link).or_default();
@@ -75,7 +76,8 @@ fn only_bad_links_lose_and_a_link_stays_what_it_is() {
     assert_share(links.values().filter(|(lost, _)| *lost).count(), links.len(), 0.25, "bad links");
 }
 
-/// Bursts of 40 ms and gaps of 360 ms; a slot of the chain is then 10 ms.
+/// Dial values for loss bursts that average 40 ms, with gaps of 360 ms. The underlying Markov chain then has
+/// 10 ms slots.
 const BURSTS: [(&str, i64); 3] = [
     ("reliable.burst", 1_000_000),
     ("reliable.burst-length", 40 * MILLISECOND),
@@ -87,8 +89,9 @@ fn bursts_lose_their_stationary_share_and_last_as_long_as_they_should() {
     let lost = losses(&run(pair(Duration::millis(10), 60_000, &BURSTS)));
     let n = lost.len() as f64;
     let (enter, leave) = (1.0 / 36.0, 1.0 / 4.0);
-    // Gilbert and Elliott: enter / (enter + leave) of the time is bad. The average over n slots varies like that
-    // of n / ((1 + r) / (1 - r)) independent ones, where r = 1 - enter - leave is the chain's memory.
+    // In the Gilbert–Elliott model, the link is bad for enter / (enter + leave) of the time. The mean of n
+    // slots has the variance of n (1 - r) / (1 + r) independent samples, where r = 1 - enter - leave is the
+    // autocorrelation.
     let (share, r) = (enter / (enter + leave), 1.0 - enter - leave);
     let deviation = (share * (1.0 - share) / n * (1.0 + r) / (1.0 - r)).sqrt();
     let seen = lost.iter().filter(|lost| **lost).count() as f64 / n;
@@ -120,7 +123,7 @@ fn a_burst_is_there_whoever_asks() {
 fn a_burst_that_loses_half_adds_to_loss_by_itself() {
     let dials = [("reliable.burst", 500_000), ("reliable.loss", 100_000), BURSTS[1], BURSTS[2]];
     let lost = losses(&run(pair(Duration::millis(400), 30_000, &dials)));
-    // Beats 40 slots apart: what is left of the chain's memory is r^40, next to nothing.
+    // Messages are 40 slots apart, so their correlation r^40 is negligible.
     let expected = 1.0 - 0.9 * (1.0 - 0.1 * 0.5);
     assert_share(lost.iter().filter(|lost| **lost).count(), lost.len(), expected, "loss");
 }
@@ -141,7 +144,7 @@ fn a_duplicate_is_a_second_receive_of_the_same_message_a_little_later() {
             lags.push(trace.at(second).since(trace.at(first)).0 as f64);
         }
     }
-    // Those of the last beats come after the end.
+    // Duplicates of the last few messages are due after the run ends.
     assert!(lags.len() + 5 >= copies, "{} of {copies} copies arrived", lags.len());
     assert!(lags.iter().all(|&lag| (1e3..=5e6).contains(&lag)));
     assert_mean(&lags, 2.5e6, 5e6 / 12_f64.sqrt(), "lag");
@@ -161,7 +164,8 @@ fn what_is_held_back_is_overtaken() {
     assert_eq!(order(0), (0, 0, 5_000));
     let (overtaken, held, arrived) = order(100_000);
     assert_share(held, 5_000, 0.1, "held back");
-    // One that is held back for more than a tick is overtaken: nine in ten, but for those held back together.
+    // A message delayed by more than one tick is overtaken. That is nine in ten, unless its successors are
+    // delayed too.
     assert!(overtaken > held / 2 && overtaken <= held, "{overtaken} overtaken of {held}");
     assert!(arrived >= 4_990, "nothing is lost");
 }
@@ -223,7 +227,8 @@ fn a_flapping_line_is_cut_and_healed_for_so_long_in_the_mean() {
     let length = |from: TrueTime, to: TrueTime| to.since(from).0 as f64;
     let down: Vec<f64> = cuts.iter().filter_map(|cut| Some(length(cut.from, cut.to?))).collect();
     let up: Vec<f64> = cuts.windows(2).filter_map(|two| Some(length(two[0].to?, two[1].from))).collect();
-    // Exponential, so that the deviation is the mean; the shortest stay of a millisecond adds next to nothing.
+    // The durations are exponential, so the standard deviation equals the mean. The 1 ms minimum has a
+    // negligible effect.
     assert_mean(&down, 1e8, 1e8, "down");
     assert_mean(&up, 3e8, 3e8, "up");
     for message in trace.message_ids() {

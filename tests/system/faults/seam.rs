@@ -1,4 +1,4 @@
-//! The seam, by faults that exist for these tests alone: what faults to come will need of it.
+//! Tests the interface between the engine and faults, using test-only fault implementations.
 
 use std::sync::Arc;
 
@@ -11,13 +11,14 @@ use lightcone::sim::{
 use crate::players::stand_ins::{LINE, PASS, SLOW, broken, entry};
 use crate::players::{beacon, faults_with, finish, names, run};
 
-/// Ten beats, one each millisecond, over one line.
+/// Returns a setup that sends one message per millisecond over a link with a small queue.
 fn queue() -> Setup {
     let setup = beacon(Topology::mesh(2, Duration::ZERO), Duration::millis(1), 10, vec![broken(&LINE)]);
     Setup { horizon: TrueTime::ZERO + Duration::millis(60), ..setup }
 }
 
-/// The number of each beat that arrived and when, as far as beats of the first ten.
+/// Returns the sequence number and arrival time (in microseconds) of each of the first ten messages that was
+/// delivered.
 fn arrivals(engine: &Engine) -> Vec<(u32, u64)> {
     let trace = engine.trace();
     let receives = trace.events().filter(|&event| trace.kind(event) == EventKind::Receive);
@@ -29,9 +30,16 @@ fn arrivals(engine: &Engine) -> Vec<(u32, u64)> {
 #[test]
 fn a_fault_may_hold_packets_and_let_them_go_in_an_order_of_its_own() {
     let engine = run(queue());
-    // Beat n sets out at n + 1 ms; a frame takes 2.5 ms, and a hop the microsecond that it takes anyway. By hand,
-    // with those that wait in brackets: 1.0 0 goes, 3.5 [1 2] 2 goes, 5.0 [1 3] 4 is turned away, 6.0 1 goes since
-    // none is even, 7.0 and 8.0 [3 5] 6 and 7 are turned away, 8.5 3 goes, 10.0 [5 8] 9 is turned away, 11.0 8 goes.
+    // Message n is sent at n + 1 ms. A frame takes 2.5 ms, and the hop 1 µs. Timeline, with the queue in
+    // brackets:
+    // - 1.0 ms: 0 starts
+    // - 3.5 ms [1 2]: 2 starts
+    // - 5.0 ms [1 3]: 4 is dropped
+    // - 6.0 ms: 1 starts, because no even number is queued
+    // - 7.0 and 8.0 ms [3 5]: 6 and 7 are dropped
+    // - 8.5 ms: 3 starts
+    // - 10.0 ms [5 8]: 9 is dropped
+    // - 11.0 ms: 8 starts
     assert_eq!(arrivals(&engine)[..5], [(0, 3_501), (2, 6_001), (1, 8_501), (3, 11_001), (8, 13_501)]);
     let trace = engine.trace();
     for message in trace.message_ids().filter(|&message| [4, 6, 7, 9].contains(&trace.nth(message))) {
@@ -80,7 +88,7 @@ fn what_is_held_goes_on_when_the_assumption_is_held_again() {
     engine.act(&Act::Assume { fault: "line".into(), held: true }).expect("there is such a fault");
     assert!(engine.in_flight().iter().all(|packet| packet.held_by.is_none()));
     finish(&mut engine);
-    // They had been given 2.5 ms for the frame before they were held, and take them still.
+    // The 2.5 ms frame delay was assigned before the packets were queued, and still applies.
     let late: Vec<_> = arrivals(&engine).into_iter().filter(|(nth, _)| [1, 3].contains(nth)).collect();
     assert_eq!(late, [(1, now + 2_501), (3, now + 2_501)]);
 }
@@ -101,7 +109,7 @@ fn a_run_with_queues_can_be_wound_back_and_forth() {
     assert_eq!(recording.engine().trace().hash(), straight.trace().hash());
 }
 
-/// Notes where it stands.
+/// A fault that records each packet at the given pipeline stage, to reveal the order of the stages.
 #[derive(Clone, Debug)]
 struct Post(Stage);
 
@@ -156,8 +164,8 @@ fn writing_and_reading_take_the_processors_of_both_ends() {
     assert_eq!(arrivals(&engine)[0], (0, 10_000 + 1_000 + 1 + 500));
     let fate: Vec<_> = trace.fate(first).iter().map(|e| (e.fault, e.effect, e.size, e.link)).collect();
     assert_eq!(fate, [("slow", "processor", 1_000_000, None), ("slow", "processor", 500_000, None)]);
-    // JSON is several times as long, so that the sender takes longer to write than there is between two beats;
-    // its timers come late, and it falls behind by ever more.
+    // JSON is several times longer, so encoding takes more than the send interval. The sender's timers fire
+    // late, and it falls further and further behind.
     let behind = run(setup(Codec::Json, Duration::millis(2)));
     let trace = behind.trace();
     let bytes = trace.payload(trace.message_ids().next().expect("a beat")).len() as u64;
@@ -170,7 +178,7 @@ fn writing_and_reading_take_the_processors_of_both_ends() {
 fn contacts_come_and_go_and_routes_follow() {
     let mut faults = faults_with(&["latency"], &[("latency.jitter", 0), ("latency.tail", 0)]);
     faults.push(broken(&PASS));
-    // Node 2 is reached over node 1, and over nodes 4 and 3 while that is out of contact.
+    // Node 2 is reached via node 1, or via nodes 4 and 3 while that link is down.
     let ring = Topology::ring(5, Duration::micros(50));
     let mut setup = beacon(ring, Duration::millis(1), 6, faults);
     setup.spawn = Arc::new(|_| {

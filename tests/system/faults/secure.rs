@@ -1,4 +1,5 @@
-//! What `secure` lets in: an attacker that listens, sends again, holds back, changes and makes up.
+//! Tests the `secure` fault, whose simulated attacker overhears, replays, delays, modifies and forges
+//! messages.
 
 use std::sync::Arc;
 
@@ -13,10 +14,10 @@ use crate::players::{A, B, assert_mean, assert_share, beacon, faults_with, finis
 const MILLISECOND: i64 = 1_000_000;
 const SECOND: i64 = 1_000 * MILLISECOND;
 
-/// The node that comes along when there are two of the scene.
+/// The attacker's node ID in a scene with two nodes.
 const EVE: NodeId = NodeId(2);
 
-/// An attacker that hears everything on every line and does nothing.
+/// Dial values for a passive attacker, which taps every link but does not interfere.
 const CALM: [(&str, i64); 5] = [
     ("secure.taps", 10_000),
     ("secure.replay", 0),
@@ -29,7 +30,7 @@ fn only(dials: &[(&str, i64)]) -> Vec<FaultSetting> {
     faults_with(&["secure"], &[dials, &CALM].concat())
 }
 
-/// A beat each millisecond from the first node to the second.
+/// Returns a two-node setup that sends one message per millisecond from the first node to the second.
 fn pair(beats: u64, dials: &[(&str, i64)]) -> Setup {
     beacon(Topology::mesh(2, Duration::millis(1)), Duration::millis(1), beats, only(dials))
 }
@@ -72,7 +73,7 @@ fn what_is_overheard_is_no_arrival_and_shows_in_the_attackers_memory() {
         "{memory}"
     );
     assert_eq!(memory["talks"][0]["messages"], memory["overheard"]);
-    // To the two who talk it is as if nobody listened.
+    // Eavesdropping has no effect on the sender or the receiver.
     let mut alone = pair(5_000, &[]);
     alone.faults = faults_with(&[], &[]);
     let alone = run(alone);
@@ -89,7 +90,7 @@ fn a_replay_has_its_cause_with_the_attacker_and_the_name_of_the_sender() {
     let trace = engine.trace();
     let causality = Causality::of(trace);
     let sends = by(&engine, EVE, EventKind::Send);
-    // Those of the last quarter of a second are still to come.
+    // Replays of the messages of the last 250 ms are not yet due.
     assert_share(sends.len(), 2_750, 0.3, "replays");
     let mut lags = Vec::new();
     for send in sends {
@@ -109,7 +110,7 @@ fn a_replay_has_its_cause_with_the_attacker_and_the_name_of_the_sender() {
         assert_eq!((poses.fault, poses.effect, poses.size), ("secure", "poses as", u64::from(A.0)));
     }
     assert!(lags.iter().all(|&lag| lag == 250_001_000), "heard after 1 µs, sent again after 250 ms");
-    // The beacon counts what it hears, and takes what comes twice for new.
+    // The beacon counts a replayed message as a new one.
     let heard = engine.memory(B).and_then(|memory| memory["heard"].as_u64());
     assert_eq!(heard, Some(by(&engine, B, EventKind::Receive).len() as u64));
     assert!(heard > Some(3_600));
@@ -143,7 +144,7 @@ fn forgeries_come_as_often_as_the_dial_says_and_are_like_what_was_heard() {
     let sends = by(&engine, EVE, EventKind::Send);
     let gaps: Vec<f64> =
         sends.windows(2).map(|pair| trace.at(pair[1]).since(trace.at(pair[0])).0 as f64).collect();
-    // A stay is at least a millisecond, which moves the mean of an exponential one by less than 1/1,000 here.
+    // Each interval is at least 1 ms, which shifts the exponential mean by less than 0.1 % here.
     assert_mean(&gaps, 1e8, 1e8, "time between forgeries");
     for send in sends {
         let forged = trace.payload(trace.message(send).expect("a send has a message"));
@@ -211,7 +212,7 @@ fn the_attacker_comes_and_goes_with_the_switch_and_runs_can_be_wound_across_that
         again.step().expect("the run is longer");
     }
     assert_eq!(again.trace().hash(), hash);
-    // After the switch is thrown for good, nothing more of it reaches anyone but what was under way.
+    // Once the fault is disabled, the attacker sends nothing more.
     let held = assume(true);
     again.act(&held).expect("there is such a fault");
     let sent = by(&again, EVE, EventKind::Send).len();
@@ -222,7 +223,7 @@ fn the_attacker_comes_and_goes_with_the_switch_and_runs_can_be_wound_across_that
 
 #[test]
 fn hazards_spare_the_attacker() {
-    // Crashes and pauses are the nodes' own; who is not of the scene is spared.
+    // Crashes and pauses affect only the scene's own nodes.
     let dials = [("crashes.every", 50 * MILLISECOND), ("pauses.every", 50 * MILLISECOND)];
     let mut setup = pair(2_000, &[]);
     setup.faults = faults_with(&["secure", "crashes", "pauses", "clocks"], &[&dials[..], &CALM].concat());

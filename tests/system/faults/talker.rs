@@ -1,4 +1,5 @@
-//! A program that sends messages of given lengths at given or random instants, for what depends on load.
+//! A traffic generator for load-dependent tests. It sends messages of given sizes, in an initial burst or at
+//! random times.
 
 use std::sync::Arc;
 
@@ -11,27 +12,27 @@ use serde::{Deserialize, Serialize};
 
 use crate::players::{A, names};
 
-/// How long messages are: frames of so many bytes.
+/// The distribution of frame sizes, in bytes.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub enum Lengths {
-    /// All alike.
+    /// Every frame has this size in bytes.
     Fixed(u64),
-    /// Exponential around this mean, as far as a frame can be so short.
+    /// Frame sizes are exponentially distributed with this mean, but never below the minimum frame size.
     Exponential(u64),
 }
 
-/// What a talker says: as many bytes as it takes.
+/// A message of filler bytes, used to produce a frame of a given size.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Talk(pub Vec<u8>);
 
-/// Node 0 sends frames to the last node, at random (Poisson) or as it was told.
+/// A traffic generator. Node 0 sends an initial burst of frames to `to`, followed by Poisson traffic.
 #[derive(Clone, Debug, Serialize)]
 pub struct Talker {
-    /// The mean time between two messages.
+    /// The mean time between two random messages. Zero disables them.
     pub every: Duration,
     pub lengths: Lengths,
     pub to: NodeId,
-    /// Messages that go out at once at the start: class, label and length of the frame.
+    /// The messages to send at start-up, as `(priority class, label, frame size in bytes)`.
     #[serde(skip)]
     pub first: Vec<(Class, &'static str, u64)>,
     pub heard: Vec<usize>,
@@ -45,9 +46,10 @@ impl Talker {
     }
 }
 
-/// A message whose frame has so many bytes, or as few as a frame can have.
+/// Returns a message whose encoded frame is `frame` bytes long, or the smallest possible message if `frame`
+/// is too small.
 pub fn of_frame(frame: u64) -> Talk {
-    // Postcard writes the length before the bytes: one byte of it below 128, two below 16,384, then three.
+    // Postcard's length prefix takes one byte below 128, two below 16,384, and three above that.
     let rest = frame.saturating_sub(FRAME_BYTES as u64);
     let length = if rest <= 128 { 1 } else { 2 + u64::from(rest > 16_385) };
     let count = rest.saturating_sub(length);
@@ -89,7 +91,7 @@ impl Program for Talker {
     }
 }
 
-/// A talker at node 0 of this topology for so long.
+/// Returns a setup in which node 0 generates the traffic of `talker` for the given duration.
 pub fn talk(
     talker: Talker,
     topology: Topology,
@@ -111,12 +113,12 @@ pub fn talk(
     }
 }
 
-/// What was signed with this effect on a message, added up.
+/// Returns the total size of the trace entries named `effect` for `message`, such as its total queueing time.
 pub fn signed(engine: &Engine, message: MessageId, effect: &str) -> u64 {
     engine.trace().fate(message).iter().filter(|entry| entry.effect == effect).map(|entry| entry.size).sum()
 }
 
-/// The mean of what independent runs gave, and how far it may be off: five deviations, known from how they differ.
+/// Returns the mean of the results of independent runs, and a tolerance of five standard errors.
 pub fn mean_of_runs(means: &[f64]) -> (f64, f64) {
     let n = means.len() as f64;
     let mean = means.iter().sum::<f64>() / n;

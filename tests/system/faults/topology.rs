@@ -1,4 +1,4 @@
-//! What `topology` lets in: contacts against the orbits, moves against their dials, and records that grow old.
+//! Tests the `topology` fault: satellite contacts, node mobility and stale address records.
 
 use lightcone::base::{Duration, NodeId, TrueTime};
 use lightcone::sim::orbit::{Constellation, Pass};
@@ -9,23 +9,24 @@ use crate::players::{A, assert_mean, beacon, faults_with, run};
 const MILLISECOND: i64 = 1_000_000;
 const SECOND: i64 = 1_000 * MILLISECOND;
 
-/// South Point, Fairbanks and Troll.
+/// The latitude and longitude of three ground stations: South Point, Fairbanks and Troll.
 const STATIONS: [(f64, f64); 3] = [(19.0, -155.7), (64.9, -147.7), (-72.0, 2.5)];
 
 fn only(dials: &[(&str, i64)]) -> Vec<FaultSetting> {
     faults_with(&["topology"], dials)
 }
 
-/// Distances are no concern of most tests.
+/// A dial value that recomputes link distances only once an hour, because most tests do not depend on them.
 const SELDOM: (&str, i64) = ("topology.refresh", 3_600 * SECOND);
 
-/// A beacon on the first satellite that speaks to the last station every ten seconds, for so many minutes.
+/// Returns a setup in which the first satellite messages the last ground station every ten seconds for
+/// `minutes` minutes.
 fn sky(minutes: u64, dials: &[(&str, i64)]) -> Setup {
     let topology = Topology::orbiting(Constellation::MERIDIAN, &STATIONS);
     beacon(topology, Duration::secs(10), minutes * 6, only(dials))
 }
 
-/// The satellites that a station is in contact with.
+/// Returns the satellites that currently have a link to `station`.
 fn contacts(engine: &Engine, station: NodeId) -> Vec<NodeId> {
     let topology = engine.topology();
     let mut found: Vec<NodeId> =
@@ -105,7 +106,7 @@ fn distances_follow_the_orbits_and_the_start_comes_back() {
         let light = topology.light_between(link.from, link.to, engine.now()).expect("both are in space");
         longest_error = longest_error.max(light.0.abs_diff(link.delay.0));
     }
-    // Two satellites part at no more than twice 7.5 km/s, which is 50 µs of light in a second.
+    // Two satellites separate at up to 2 × 7.5 km/s, which adds 50 µs of propagation delay per second.
     assert!(longest_error < 50_000, "{longest_error} ns");
     assert_ne!(topology.visible(TrueTime::ZERO), topology.visible(engine.now()));
     engine.act(&Act::Assume { fault: "topology".into(), held: true }).expect("there is such a fault");
@@ -127,7 +128,7 @@ fn held_the_contacts_of_the_start_stay() {
     assert_eq!(arrived.count(), 400);
 }
 
-/// A beat each 10 ms from the first to the last of three nodes in a row.
+/// Simulates a chain of three nodes in which the first messages the last every 10 ms.
 fn row(beats: u64, dials: &[(&str, i64)]) -> Engine {
     let chain = Topology::grid(3, 1, Duration::millis(1));
     run(beacon(chain, Duration::millis(10), beats, only(dials)))
@@ -147,12 +148,12 @@ fn relays_move_as_often_and_stay_away_as_long_as_the_dials_say() {
     ];
     let engine = row(60_000, &dials);
     assert_eq!(lost(&engine, "stale address"), 0);
-    // Each of three is there for 1 of 1.25 s; there is a way when all are.
+    // Each of the three nodes is online for 1 s in every 1.25 s, and a route needs all of them.
     let trace = engine.trace();
     let no_route = lost(&engine, "no route");
     let cycles = 600.0 / 1.25 * 3.0;
     let expected: f64 = 1.0 - 0.8 * 0.8 * 0.8;
-    // As many stays are independent, not as many beats.
+    // The number of independent samples is the number of move cycles, not of messages.
     let deviation = (expected * (1.0 - expected) / cycles).sqrt();
     let share = no_route as f64 / trace.messages() as f64;
     assert!((share - expected).abs() < 5.0 * deviation, "{share} without a way, expected {expected}");
@@ -183,7 +184,7 @@ fn who_is_back_is_at_another_distance_and_routes_follow() {
 
 #[test]
 fn a_record_is_out_of_date_until_it_is_looked_up_again() {
-    // Only the last node's moves count for its address.
+    // Only the receiver's own moves invalidate its address.
     let dials = |ttl: i64, sticky: i64| {
         [
             ("topology.movers", 1_000_000),
@@ -197,7 +198,7 @@ fn a_record_is_out_of_date_until_it_is_looked_up_again() {
     let trace = engine.trace();
     let is_stale = |message| trace.fate(message).iter().any(|entry| entry.effect == "stale address");
     let stale: Vec<bool> = trace.message_ids().map(is_stale).collect();
-    // Records end at the same place of every forty beats, and within their life only the end is out of date.
+    // A record expires every 40 messages, and once stale it stays stale until it expires.
     let ends: Vec<usize> = (1..stale.len()).filter(|&beat| stale[beat - 1] && !stale[beat]).collect();
     assert!(ends.windows(2).all(|pair| (pair[1] - pair[0]) % 40 == 0), "a record lives for 40 beats");
     let lives: Vec<usize> = stale[ends[0] % 40..]
@@ -208,8 +209,8 @@ fn a_record_is_out_of_date_until_it_is_looked_up_again() {
         })
         .collect();
     let spells: Vec<f64> = lives.iter().filter(|&&beats| beats > 0).map(|&beats| beats as f64).collect();
-    // The first move within the life of a record, if there is one, comes after an exponential time that is cut
-    // off: in units of that life, with x moves in one in the mean, 1/x - 1/(e^x - 1).
+    // The time to the first move within a record's lifetime, if there is one, is a truncated exponential.
+    // With x expected moves per lifetime, its mean is 1/x - 1/(e^x - 1) lifetimes.
     let x: f64 = 0.2;
     let first = 1.0 / x - 1.0 / (libm::exp(x) - 1.0);
     assert_mean(&spells, 40.0 * (1.0 - first), 40.0 / 12_f64.sqrt(), "beats on an old record");

@@ -1,4 +1,5 @@
-//! What `transport-cost` lets in, against sums worked out by hand.
+//! Checks the processor time, energy and charges of the `transport-cost` fault against independently computed
+//! totals.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -14,7 +15,8 @@ const ENERGY: (&str, FateUnit) = ("energy", FateUnit::Nanojoules);
 const CARRIED: (&str, FateUnit) = ("carried", FateUnit::Bytes);
 const CHARGE: (&str, FateUnit) = ("charge", FateUnit::MicroEuros);
 
-/// One microsecond for a message, and for each byte 2 to write compact, 3 to read it, 5 to write JSON, 7 to read it.
+/// Dial values with round costs. Each message takes 1 µs. Each byte takes 2 µs to encode and 3 to decode in
+/// the compact codec, or 5 and 7 in JSON.
 const ROUND: [(&str, i64); 10] = [
     ("transport-cost.message", 1_000),
     ("transport-cost.compact-write", 2_000_000),
@@ -34,7 +36,7 @@ fn chain(codec: Codec, hops: usize, every: Duration, beats: u64, dials: &[(&str,
     Setup { nodes: names(hops + 1, codec), ..beacon(topology, every, beats, faults) }
 }
 
-/// How long the first message was under way, in microseconds, and its length.
+/// Returns the first message's latency in microseconds and its payload size in bytes.
 fn first(engine: &Engine) -> (u64, u64) {
     let trace = engine.trace();
     let message = trace.message_ids().next().expect("a beat");
@@ -48,7 +50,7 @@ fn both_ends_take_their_time_by_codec_and_direction() {
     let every = Duration::millis(50);
     for (codec, write, read) in [(Codec::Compact, 2, 3), (Codec::Json, 5, 7)] {
         let (took, bytes) = first(&run(chain(codec, 2, every, 5, &[])));
-        // The node between passes it on and reads nothing; each hop takes a microsecond.
+        // The relay forwards the message without decoding it. Each hop takes 1 µs.
         assert_eq!(took, (1 + write * bytes) + 2 + (1 + read * bytes), "{codec:?}");
         let slow = [("transport-cost.slowness", 10_000)];
         let (took, bytes) = first(&run(chain(codec, 2, every, 5, &slow)));
@@ -74,7 +76,7 @@ fn meters_count_exactly_what_was_sent_and_received() {
         assert_eq!(meters.at(Holder::Node(A), CPU), cpu(write));
         assert_eq!(meters.at(Holder::Node(receiver), CPU), cpu(read));
         assert_eq!(meters.total(CPU), cpu(write) + cpu(read), "nobody else works");
-        // Two watts: two nanojoules a nanosecond.
+        // Two watts equal two nanojoules per nanosecond.
         assert_eq!(meters.at(Holder::Node(A), ENERGY), 2 * cpu(write));
         let carried: u64 = lengths.iter().map(frame).sum();
         let charge: u64 = lengths.iter().map(|bytes| (frame(bytes) * 100).div_ceil(1_000) + 4).sum();
@@ -151,7 +153,7 @@ fn the_gauge_counts_what_waits_at_each_node() {
     assert_eq!(engine.topology().links.len(), LinkId(2).index());
 }
 
-/// A row of a table in Markdown that begins with these words, cell by cell.
+/// Returns the cells of the first Markdown table row that starts with `begins`.
 fn row<'t>(text: &'t str, begins: &str) -> Vec<&'t str> {
     let row = text.lines().find(|line| line.starts_with(begins)).unwrap_or_else(|| panic!("no row {begins}"));
     row.trim_matches('|').split('|').map(str::trim).collect()
@@ -176,6 +178,6 @@ fn the_dials_start_at_what_was_measured() {
     for (dial, begins) in measured {
         assert_eq!(default(dial), nanos(row(text, begins)[2]), "{dial}");
     }
-    // There and back is two messages.
+    // The measured round trip counts as two messages.
     assert_eq!(2 * default("message"), nanos(row(text, "| a datagram to oneself, 64 bytes")[2]));
 }
