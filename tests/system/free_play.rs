@@ -126,7 +126,7 @@ fn check_game(run: &RunSpec, name: &str, moves: usize) {
 }
 
 #[test]
-fn in_every_small_scene_only_what_is_tapped_happens_and_the_lab_shows_the_same_run() {
+fn moves_in_small_scenes_have_no_side_effects_and_replay_in_the_lab() {
     let all = Vec::from_iter(
         scenes::CATALOGUE
             .iter()
@@ -157,7 +157,7 @@ fn in_every_small_scene_only_what_is_tapped_happens_and_the_lab_shows_the_same_r
 }
 
 #[test]
-fn so_it_is_in_programs_with_calm_traitors_or_a_workload() {
+fn free_play_supports_calm_periods_traitors_and_workloads() {
     let calm = program(&format!("// calm: 300 ms\n{}", sandbox::DEFAULT));
     check_game(&with_all_faults(calm.clone()), "calm", 30);
     for name in ["pbft", "pbft-named-fifo", "once", "broadcast", "register"] {
@@ -185,7 +185,7 @@ fn an_early_timer_breaks_the_default_program_and_hints_lead_to_a_failure() {
 }
 
 #[test]
-fn a_full_inbox_has_pages_that_hold_every_message_and_a_game_has_an_end() {
+fn full_inbox_is_paginated_and_game_length_is_capped() {
     let mut game = open(free::address(&scene("heartbeats"))).1;
     while let Some(made) = game.board().offers().into_iter().rfind(|offer| offer.verb() == Verb::Ring) {
         game.update(GameMsg::Play(made));
@@ -211,7 +211,7 @@ fn a_full_inbox_has_pages_that_hold_every_message_and_a_game_has_an_end() {
 }
 
 #[test]
-fn a_scene_tells_the_claim_that_a_game_has_broken() {
+fn caption_reports_a_violated_claim() {
     let mood = |game: &str| FreePlay::read(game).expect("a scene").game().0.caption().mood;
     // With a non-default dial, the run has no predefined goal.
     let run = free::address(&scene("thruster").with_dials(&[("thruster.window", "1")]).expect("a dial")).game;
@@ -220,7 +220,7 @@ fn a_scene_tells_the_claim_that_a_game_has_broken() {
 }
 
 #[test]
-fn every_listed_run_is_won_in_a_few_moves() {
+fn every_predefined_goal_is_reachable_in_a_few_moves() {
     let wins = [
         "thruster/s-c0.1.0-d0.1.0-d0.1.0.1",
         "answer-first/s-d0.1.0-d1.2.0",
@@ -240,7 +240,7 @@ fn every_listed_run_is_won_in_a_few_moves() {
 }
 
 #[test]
-fn a_budget_goes_into_the_address_and_lets_a_hint_clear_a_right_program() {
+fn move_budget_is_stored_in_the_url_and_bounds_the_hint_search() {
     let budget = Budget { losses: 1, rings: Some(2), ..Budget::default() };
     let play = FreePlay::read("sandbox/t0-c0.1.0-d0.1.0").expect("a scene");
     let address = play.address_within(budget, &play.game().0);
@@ -282,7 +282,7 @@ fn a_bad_address_says_what_is_wrong() {
 }
 
 #[test]
-fn free_play_goes_on_from_the_run_in_the_lab_unless_that_is_over() {
+fn free_play_continues_an_unfinished_lab_run() {
     let mut lab = Model::new(scenes::find("crossed-letters").expect("a scene"));
     let arrived =
         |trace: &lightcone::sim::Trace| trace.message_ids().flat_map(|it| trace.arrivals(it)).count();

@@ -46,7 +46,7 @@ fn setup(faults: Vec<FaultSetting>) -> Setup {
 }
 
 #[test]
-fn a_held_assumption_is_an_absent_fault() {
+fn disabled_fault_is_equivalent_to_an_absent_one() {
     for held in faults::ALL {
         let broken: Vec<&str> = all_broken().into_iter().filter(|id| *id != held.id).collect();
         let with_it = faults_with(&broken, WILD);
@@ -69,7 +69,7 @@ fn a_held_assumption_is_an_absent_fault() {
 }
 
 #[test]
-fn each_broken_assumption_changes_the_run() {
+fn each_enabled_fault_changes_the_run() {
     let calm = run(setup(faults_with(&[], &[]))).trace().hash();
     for entry in faults::ALL {
         let broken = run(setup(faults_with(&[entry.id], WILD))).trace().hash();
@@ -125,7 +125,7 @@ fn fates(engine: &Engine, fault: &str) -> BTreeMap<Name, Vec<(String, u64, Outco
 }
 
 #[test]
-fn flipping_one_switch_leaves_the_draws_of_the_others_alone() {
+fn toggling_one_fault_does_not_change_the_randomness_of_others() {
     let base = all_broken();
     let with_witness = |broken: &[&str]| {
         let mut faults = faults_with(broken, WILD);
@@ -158,7 +158,7 @@ fn flipping_one_switch_leaves_the_draws_of_the_others_alone() {
 }
 
 #[test]
-fn the_hazards_strike_at_the_same_instants_whatever_the_network_does() {
+fn pause_and_crash_times_are_independent_of_network_faults() {
     let begun = |broken: &[&str], kind| {
         let engine = run(setup(faults_with(broken, WILD)));
         let spans = engine.trace().spans().filter(|span| span.kind == kind);
@@ -172,7 +172,7 @@ fn the_hazards_strike_at_the_same_instants_whatever_the_network_does() {
 }
 
 #[test]
-fn turning_one_dial_leaves_the_draws_of_the_others_alone() {
+fn changing_one_dial_does_not_change_the_randomness_of_others() {
     let effects = |dial: (&str, i64)| {
         let mut dials = WILD.to_vec();
         dials.push(dial);
@@ -196,7 +196,7 @@ fn turning_one_dial_leaves_the_draws_of_the_others_alone() {
 }
 
 #[test]
-fn a_switch_that_is_flipped_back_and_forth_ends_with_what_it_let_in() {
+fn disabling_all_faults_ends_their_effects() {
     let calm = faults_with(&[], WILD);
     let mut engine = Engine::new(Arc::new(setup(calm)));
     let assume = |engine: &mut Engine, held| {

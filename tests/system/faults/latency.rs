@@ -31,7 +31,7 @@ fn sizes(engine: &Engine, effect: &str) -> Vec<f64> {
 }
 
 #[test]
-fn held_a_hop_takes_a_microsecond_and_broken_as_long_as_light_needs() {
+fn hop_takes_a_microsecond_when_disabled_and_propagation_time_when_enabled() {
     let held =
         beacon(Topology::grid(4, 1, Duration::micros(1_234)), Duration::millis(1), 50, faults_with(&[], &[]));
     assert!(delays(&run(held)).iter().all(|&delay| delay == 3_000));
@@ -43,7 +43,7 @@ fn held_a_hop_takes_a_microsecond_and_broken_as_long_as_light_needs() {
 }
 
 #[test]
-fn what_is_signed_adds_up_to_the_delay() {
+fn recorded_delays_sum_to_the_end_to_end_latency() {
     let dials = [("latency.jitter", MILLISECOND), ("latency.tail", 300_000), ("latency.extra", 7)];
     let engine = run(chain(2, 2_000, &dials));
     let trace = engine.trace();
@@ -64,7 +64,7 @@ fn jitter(shape: i64) -> Vec<f64> {
 }
 
 #[test]
-fn uniform_jitter_stays_within_its_bounds_and_fills_them() {
+fn uniform_jitter_is_evenly_distributed_within_its_bounds() {
     let jitter = jitter(0);
     assert!(jitter.iter().all(|&size| (0.0..=JITTER).contains(&size)));
     assert_mean(&jitter, JITTER / 2.0, JITTER / 12_f64.sqrt(), "uniform jitter");
@@ -75,7 +75,7 @@ fn uniform_jitter_stays_within_its_bounds_and_fills_them() {
 }
 
 #[test]
-fn normal_jitter_has_the_shape_of_a_bell_and_stays_within_its_bounds() {
+fn normal_jitter_follows_a_truncated_normal_distribution() {
     let jitter = jitter(1);
     assert!(jitter.iter().all(|&size| (0.0..=JITTER).contains(&size)));
     // A normal distribution truncated at three standard deviations keeps 0.97334 of its variance: 1 - 6 φ(3)
@@ -97,7 +97,7 @@ fn normal_jitter_has_the_shape_of_a_bell_and_stays_within_its_bounds() {
 }
 
 #[test]
-fn exponential_jitter_has_its_mean() {
+fn exponential_jitter_has_the_expected_mean_and_median() {
     let jitter = jitter(2);
     assert_mean(&jitter, JITTER, JITTER, "exponential jitter");
     let beyond = jitter.iter().filter(|&&size| size > JITTER * std::f64::consts::LN_2).count();
@@ -105,7 +105,7 @@ fn exponential_jitter_has_its_mean() {
 }
 
 #[test]
-fn the_tail_is_as_heavy_as_the_law_of_pareto_has_it() {
+fn tail_latency_follows_a_pareto_distribution() {
     for shape in [800, 1_500, 3_000] {
         let dials = [
             ("latency.tail", 1_000_000),
@@ -123,7 +123,7 @@ fn the_tail_is_as_heavy_as_the_law_of_pareto_has_it() {
 }
 
 #[test]
-fn jitter_and_tail_do_not_move_each_other() {
+fn jitter_and_tail_latency_are_sampled_independently() {
     let sizes_of = |effect, dials: &[(&str, i64)]| sizes(&run(chain(1, 3_000, dials)), effect);
     let (jitter, tail) = (("latency.jitter", MILLISECOND), ("latency.tail", 100_000));
     assert_eq!(sizes_of("jitter", &[jitter]), sizes_of("jitter", &[jitter, tail]));
@@ -132,7 +132,7 @@ fn jitter_and_tail_do_not_move_each_other() {
 }
 
 #[test]
-fn behind_others_packets_wait_as_pollaczek_and_khinchine_say_and_none_overtakes() {
+fn background_load_adds_fifo_queueing_with_the_predicted_mean_delay() {
     let load = |share: i64| {
         let dials = [("latency.load", share), ("latency.load-frame", MILLISECOND / 10)];
         run(chain(1, 30_000, &dials))

@@ -32,7 +32,7 @@ fn lies(engine: &Engine) -> Vec<(NodeId, NodeId, [u8; 8])> {
 }
 
 #[test]
-fn as_many_lie_as_the_dial_says_and_one_more_leaves_the_others_liars() {
+fn liar_count_matches_the_dial_and_raising_it_keeps_existing_liars() {
     let mut before = BTreeSet::new();
     for count in 1..=4 {
         let liars: BTreeSet<NodeId> =
@@ -44,7 +44,7 @@ fn as_many_lie_as_the_dial_says_and_one_more_leaves_the_others_liars() {
 }
 
 #[test]
-fn a_liar_lies_as_often_as_the_dial_says() {
+fn lie_frequency_matches_the_dial() {
     let engine = talk(&[("liars.liars", 64), ("liars.lies", 300_000)], &["liars"]);
     let trace = engine.trace();
     let to_others = |&message: &_| trace.sender(message) != trace.receiver(message);
@@ -54,7 +54,7 @@ fn a_liar_lies_as_often_as_the_dial_says() {
 }
 
 #[test]
-fn a_liar_has_one_face_or_another_for_each() {
+fn liar_tells_one_lie_to_all_or_a_different_lie_to_each() {
     let faces = |dial: i64| {
         let mut told: BTreeMap<NodeId, BTreeMap<NodeId, BTreeSet<[u8; 8]>>> = BTreeMap::new();
         for (from, to, digest) in lies(&talk(&[("liars.liars", 2), ("liars.faces", dial)], &["liars"])) {
@@ -76,7 +76,7 @@ fn a_liar_has_one_face_or_another_for_each() {
 }
 
 #[test]
-fn a_lie_passes_the_checksum_and_a_flipped_bit_of_it_does_not() {
+fn lies_pass_the_checksum_unless_also_corrupted() {
     let corrupt = [("reliable.corrupt", 300_000), ("reliable.loss", 0), ("liars.liars", 64)];
     let engine = talk(&corrupt, &["liars", "reliable"]);
     let trace = engine.trace();

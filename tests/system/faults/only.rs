@@ -47,7 +47,7 @@ fn count(engine: &Engine) -> (usize, Vec<MessageRef>) {
 }
 
 #[test]
-fn a_fault_that_is_held_back_does_what_it_may_and_nothing_else() {
+fn restricted_fault_affects_only_the_listed_packets_and_actions() {
     let (crashes, lost) = count(&run(&spec(Vec::new())));
     assert!(crashes > 2 && lost.len() > 2, "{crashes} crashes, lost {lost:?}");
     let first = lost[0];
@@ -60,7 +60,7 @@ fn a_fault_that_is_held_back_does_what_it_may_and_nothing_else() {
 }
 
 #[test]
-fn nothing_at_all_is_the_assumption_held() {
+fn fault_restricted_to_nothing_equals_a_disabled_fault() {
     let none = ["reliable", "crashes", "clocks"].map(|fault| only(fault, &[], &[])).to_vec();
     let mut held = spec(Vec::new());
     held.set(Settings::default()).expect("the scene's own settings");
@@ -68,7 +68,7 @@ fn nothing_at_all_is_the_assumption_held() {
 }
 
 #[test]
-fn in_the_middle_of_a_run_it_holds_from_then_on() {
+fn restriction_added_mid_run_applies_from_then_on() {
     let mut engine = spec(Vec::new()).start();
     while engine.now() < TrueTime::ZERO + Duration::secs(2) && engine.step().is_ok() {}
     let (before, _) = count(&engine);
@@ -79,7 +79,7 @@ fn in_the_middle_of_a_run_it_holds_from_then_on() {
 }
 
 #[test]
-fn a_recording_goes_back_to_its_start_and_to_another_tape() {
+fn initial_restriction_survives_rewinding_but_not_replacing_the_tape() {
     let (held, free) = (spec(vec![only("crashes", &[], &[])]), spec(Vec::new()));
     let hash = |spec: &RunSpec| run(spec).trace().hash();
     let mut recording = Recording::with_tape(Arc::new(held.setup()), held.tape.clone());
@@ -94,7 +94,7 @@ fn a_recording_goes_back_to_its_start_and_to_another_tape() {
 }
 
 #[test]
-fn two_states_differ_if_a_fault_may_do_more_in_one() {
+fn state_digest_includes_fault_restrictions() {
     let digest = |packets: &[MessageRef]| spec(vec![only("reliable", packets, &[])]).start().state_digest();
     assert_eq!(digest(&[ball(0)]), digest(&[ball(0)]));
     assert_ne!(digest(&[ball(0)]), digest(&[ball(1)]));

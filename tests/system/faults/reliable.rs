@@ -31,13 +31,13 @@ fn signed(engine: &Engine, effect: &str) -> usize {
 }
 
 #[test]
-fn calm_dials_do_nothing() {
+fn zero_probabilities_cause_no_effects() {
     let engine = run(pair(Duration::millis(1), 2_000, &[]));
     assert_eq!((engine.trace().messages(), engine.trace().fates().count()), (2_000, 0));
 }
 
 #[test]
-fn independent_loss_has_its_rate_and_no_memory() {
+fn packet_loss_is_memoryless_and_has_the_configured_rate() {
     let engine = run(pair(Duration::millis(1), 40_000, &[("reliable.loss", 70_000)]));
     let lost = losses(&engine);
     let share = |cases: &[bool]| cases.iter().filter(|lost| **lost).count();
@@ -48,7 +48,7 @@ fn independent_loss_has_its_rate_and_no_memory() {
 }
 
 #[test]
-fn each_hop_loses_by_itself() {
+fn loss_is_independent_on_each_hop() {
     let chain = Topology::grid(4, 1, Duration::millis(1));
     let engine = run(beacon(chain, Duration::millis(1), 20_000, only(&[("reliable.loss", 100_000)])));
     let lost = losses(&engine);
@@ -57,7 +57,7 @@ fn each_hop_loses_by_itself() {
 }
 
 #[test]
-fn only_bad_links_lose_and_a_link_stays_what_it_is() {
+fn loss_affects_a_fixed_subset_of_links() {
     let star = Topology::star(400, Duration::millis(1));
     let dials = [("reliable.loss", 1_000_000), ("reliable.links", 250_000)];
     let engine = run(crate::players::gossip(star, Duration::millis(400), only(&dials)));
@@ -85,7 +85,7 @@ const BURSTS: [(&str, i64); 3] = [
 ];
 
 #[test]
-fn bursts_lose_their_stationary_share_and_last_as_long_as_they_should() {
+fn burst_loss_matches_the_gilbert_elliott_model() {
     let lost = losses(&run(pair(Duration::millis(10), 60_000, &BURSTS)));
     let n = lost.len() as f64;
     let (enter, leave) = (1.0 / 36.0, 1.0 / 4.0);
@@ -105,7 +105,7 @@ fn bursts_lose_their_stationary_share_and_last_as_long_as_they_should() {
 }
 
 #[test]
-fn a_burst_is_there_whoever_asks() {
+fn burst_timing_is_independent_of_traffic() {
     let lost_at = |every, beats| {
         let engine = run(pair(every, beats, &BURSTS));
         let trace = engine.trace();
@@ -120,7 +120,7 @@ fn a_burst_is_there_whoever_asks() {
 }
 
 #[test]
-fn a_burst_that_loses_half_adds_to_loss_by_itself() {
+fn partial_burst_loss_combines_with_independent_loss() {
     let dials = [("reliable.burst", 500_000), ("reliable.loss", 100_000), BURSTS[1], BURSTS[2]];
     let lost = losses(&run(pair(Duration::millis(400), 30_000, &dials)));
     // Messages are 40 slots apart, so their correlation r^40 is negligible.
@@ -151,7 +151,7 @@ fn a_duplicate_is_a_second_receive_of_the_same_message_a_little_later() {
 }
 
 #[test]
-fn what_is_held_back_is_overtaken() {
+fn reordered_packets_are_overtaken_but_not_lost() {
     let order = |share| {
         let dials = [("reliable.reorder", share), ("reliable.lag", 10 * MILLISECOND)];
         let engine = run(pair(Duration::millis(1), 5_000, &dials));
@@ -171,7 +171,7 @@ fn what_is_held_back_is_overtaken() {
 }
 
 #[test]
-fn a_checksum_finds_every_garbled_packet() {
+fn checksum_detects_every_corrupt_packet() {
     for flips in [1, 2, 32] {
         let dials = [("reliable.corrupt", 200_000), ("reliable.flips", flips)];
         let engine = run(pair(Duration::millis(1), 5_000, &dials));
@@ -220,7 +220,7 @@ const FLAPS: [(&str, i64); 3] = [
 ];
 
 #[test]
-fn a_flapping_line_is_cut_and_healed_for_so_long_in_the_mean() {
+fn flapping_link_has_the_configured_mean_up_and_down_times() {
     let engine = run(pair(Duration::millis(5), 60_000, &FLAPS));
     let trace = engine.trace();
     let cuts: Vec<Span> = trace.spans().filter(|span| span.kind == SpanKind::Cut).collect();
@@ -247,7 +247,7 @@ fn a_flapping_line_is_cut_and_healed_for_so_long_in_the_mean() {
 }
 
 #[test]
-fn a_hand_and_a_flapping_line_do_not_undo_each_other() {
+fn manual_changes_and_link_flapping_do_not_undo_each_other() {
     let mut engine = Engine::new(Arc::new(pair(Duration::millis(5), 2_000, &FLAPS)));
     engine.act(&Act::Cut { from: A, to: B, one_way: false }).expect("there is such a link");
     finish(&mut engine);

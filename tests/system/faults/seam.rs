@@ -28,7 +28,7 @@ fn arrivals(engine: &Engine) -> Vec<(u32, u64)> {
 }
 
 #[test]
-fn a_fault_may_hold_packets_and_let_them_go_in_an_order_of_its_own() {
+fn fault_can_queue_packets_and_release_them_in_any_order() {
     let engine = run(queue());
     // Message n is sent at n + 1 ms. A frame takes 2.5 ms, and the hop 1 µs. Timeline, with the queue in
     // brackets:
@@ -52,7 +52,7 @@ fn a_fault_may_hold_packets_and_let_them_go_in_an_order_of_its_own() {
 }
 
 #[test]
-fn a_hand_can_take_a_packet_from_the_fault_that_holds_it() {
+fn user_actions_apply_to_packets_queued_by_a_fault() {
     let held = |engine: &mut Engine| loop {
         engine.step().expect("beats go on");
         if let Some(packet) = engine.in_flight().into_iter().find(|packet| packet.name.nth == 1) {
@@ -78,7 +78,7 @@ fn a_hand_can_take_a_packet_from_the_fault_that_holds_it() {
 }
 
 #[test]
-fn what_is_held_goes_on_when_the_assumption_is_held_again() {
+fn queued_packets_resume_when_the_fault_is_disabled() {
     let mut engine = Engine::new(Arc::new(queue()));
     while engine.now() < TrueTime::ZERO + Duration::millis(5) {
         engine.step().expect("beats go on");
@@ -94,7 +94,7 @@ fn what_is_held_goes_on_when_the_assumption_is_held_again() {
 }
 
 #[test]
-fn a_run_with_queues_can_be_wound_back_and_forth() {
+fn seeking_restores_packets_queued_by_a_fault() {
     let straight = run(queue());
     let mut recording = Recording::new(Arc::new(queue()));
     for turn in [25, 3, 14, 2, 40, 9] {
@@ -136,7 +136,7 @@ static QUEUE: FaultEntry = entry("queue", |_| Box::new(Post(Stage::Queue)));
 static LATER_WAY: FaultEntry = entry("later-way", |_| Box::new(Post(Stage::Way)));
 
 #[test]
-fn packets_pass_the_stages_in_their_order_whenever_the_faults_were_let_in() {
+fn faults_apply_in_stage_order_regardless_of_activation_order() {
     let faults = [&HARM, &WAY, &GATE, &QUEUE, &LATER_WAY].map(broken).to_vec();
     let setup = beacon(Topology::mesh(2, Duration::ZERO), Duration::millis(1), 5, faults);
     let mut engine = Engine::new(Arc::new(Setup { nodes: names(2, Codec::Json), ..setup }));
@@ -151,7 +151,7 @@ fn packets_pass_the_stages_in_their_order_whenever_the_faults_were_let_in() {
 }
 
 #[test]
-fn writing_and_reading_take_the_processors_of_both_ends() {
+fn encoding_and_decoding_use_processor_time_at_both_ends() {
     let setup = |codec, every| {
         let topology = Topology::mesh(2, Duration::ZERO);
         Setup { nodes: names(2, codec), ..beacon(topology, every, 40, vec![broken(&SLOW)]) }
@@ -175,7 +175,7 @@ fn writing_and_reading_take_the_processors_of_both_ends() {
 }
 
 #[test]
-fn contacts_come_and_go_and_routes_follow() {
+fn routes_update_when_links_go_down_and_up() {
     let mut faults = faults_with(&["latency"], &[("latency.jitter", 0), ("latency.tail", 0)]);
     faults.push(broken(&PASS));
     // Node 2 is reached via node 1, or via nodes 4 and 3 while that link is down.

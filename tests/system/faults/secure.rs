@@ -45,7 +45,7 @@ fn memory(engine: &Engine, field: &str) -> u64 {
 }
 
 #[test]
-fn where_the_network_is_secure_there_is_no_attacker() {
+fn attacker_node_is_absent_when_the_fault_is_disabled() {
     let mut setup = pair(10, &[]);
     assert_eq!(run(setup.clone()).trace().names(), ["n0", "n1", "attacker"]);
     setup.faults = faults_with(&[], &CALM);
@@ -53,7 +53,7 @@ fn where_the_network_is_secure_there_is_no_attacker() {
 }
 
 #[test]
-fn what_is_overheard_is_no_arrival_and_shows_in_the_attackers_memory() {
+fn overheard_messages_are_recorded_without_affecting_delivery() {
     let calm = run(pair(5_000, &[("secure.eavesdrop", 300_000)]));
     let heard = by(&calm, EVE, EventKind::Receive);
     assert_share(heard.len(), 5_000, 0.3, "packets overheard");
@@ -84,7 +84,7 @@ fn what_is_overheard_is_no_arrival_and_shows_in_the_attackers_memory() {
 }
 
 #[test]
-fn a_replay_has_its_cause_with_the_attacker_and_the_name_of_the_sender() {
+fn replay_originates_at_the_attacker_and_spoofs_the_sender() {
     let dials = [("secure.replay", 300_000), ("secure.again", 250 * MILLISECOND)];
     let engine = run(pair(3_000, &dials));
     let trace = engine.trace();
@@ -117,7 +117,7 @@ fn a_replay_has_its_cause_with_the_attacker_and_the_name_of_the_sender() {
 }
 
 #[test]
-fn what_is_held_back_and_what_is_changed_are_as_many_as_the_dials_say() {
+fn delay_and_tamper_rates_match_the_dials() {
     let dials = [("secure.delay", 200_000), ("secure.hold", 40 * MILLISECOND), ("secure.tamper", 100_000)];
     let engine = run(pair(5_000, &dials));
     let trace = engine.trace();
@@ -138,7 +138,7 @@ fn what_is_held_back_and_what_is_changed_are_as_many_as_the_dials_say() {
 }
 
 #[test]
-fn forgeries_come_as_often_as_the_dial_says_and_are_like_what_was_heard() {
+fn forgeries_match_the_configured_rate_and_resemble_overheard_messages() {
     let engine = run(pair(15_000, &[("secure.inject", 100 * MILLISECOND)]));
     let trace = engine.trace();
     let sends = by(&engine, EVE, EventKind::Send);
@@ -178,7 +178,7 @@ fn only_the_tapped_links_are_touched() {
 }
 
 #[test]
-fn the_attacker_comes_and_goes_with_the_switch_and_runs_can_be_wound_across_that() {
+fn seeking_works_across_enabling_and_disabling_the_attacker() {
     let mut setup = pair(200, &[("secure.replay", 1_000_000), ("secure.again", 5 * MILLISECOND)]);
     setup.faults.iter_mut().for_each(|fault| fault.is_held = true);
     let setup = Arc::new(setup);
@@ -222,7 +222,7 @@ fn the_attacker_comes_and_goes_with_the_switch_and_runs_can_be_wound_across_that
 }
 
 #[test]
-fn hazards_spare_the_attacker() {
+fn node_faults_do_not_affect_the_attacker() {
     // Crashes and pauses affect only the scene's own nodes.
     let dials = [("crashes.every", 50 * MILLISECOND), ("pauses.every", 50 * MILLISECOND)];
     let mut setup = pair(2_000, &[]);

@@ -36,7 +36,7 @@ fn contacts(engine: &Engine, station: NodeId) -> Vec<NodeId> {
 }
 
 #[test]
-fn with_antennas_enough_contacts_are_the_satellites_above_the_horizon() {
+fn station_with_enough_antennas_links_to_every_visible_satellite() {
     let dials = [("topology.antennas", 16), ("topology.handover", 0), SELDOM];
     let mut engine = Engine::new(std::sync::Arc::new(sky(100, &dials)));
     let passes = engine.topology().passes();
@@ -54,7 +54,7 @@ fn with_antennas_enough_contacts_are_the_satellites_above_the_horizon() {
 }
 
 #[test]
-fn a_station_tracks_as_many_as_it_has_antennas_and_keeps_them_until_they_set() {
+fn single_antenna_tracks_one_satellite_until_it_sets() {
     let dials = [("topology.antennas", 1), ("topology.handover", 2 * SECOND), SELDOM];
     let mut engine = Engine::new(std::sync::Arc::new(sky(100, &dials)));
     let passes = engine.topology().passes();
@@ -93,7 +93,7 @@ fn a_contact_cannot_be_used_until_the_handover_is_over() {
 }
 
 #[test]
-fn distances_follow_the_orbits_and_the_start_comes_back() {
+fn link_delays_follow_the_orbits_and_reset_when_disabled() {
     let dials = [("topology.refresh", SECOND)];
     let mut engine = Engine::new(std::sync::Arc::new(sky(6, &dials)));
     let start = Topology::orbiting(Constellation::MERIDIAN, &STATIONS);
@@ -120,7 +120,7 @@ fn distances_follow_the_orbits_and_the_start_comes_back() {
 }
 
 #[test]
-fn held_the_contacts_of_the_start_stay() {
+fn topology_is_static_when_the_fault_is_disabled() {
     let topology = Topology::orbiting(Constellation::MERIDIAN, &STATIONS);
     let engine = run(beacon(topology.clone(), Duration::secs(10), 400, faults_with(&[], &[])));
     assert_eq!(*engine.topology(), topology);
@@ -139,7 +139,7 @@ fn lost(engine: &Engine, effect: &str) -> usize {
 }
 
 #[test]
-fn relays_move_as_often_and_stay_away_as_long_as_the_dials_say() {
+fn move_frequency_and_downtime_match_the_dials() {
     let dials = [
         ("topology.movers", 1_000_000),
         ("topology.every", SECOND),
@@ -161,7 +161,7 @@ fn relays_move_as_often_and_stay_away_as_long_as_the_dials_say() {
 }
 
 #[test]
-fn who_is_back_is_at_another_distance_and_routes_follow() {
+fn moves_change_link_delays_and_routes() {
     let dials = [
         ("topology.movers", 1_000_000),
         ("topology.every", SECOND),
@@ -183,7 +183,7 @@ fn who_is_back_is_at_another_distance_and_routes_follow() {
 }
 
 #[test]
-fn a_record_is_out_of_date_until_it_is_looked_up_again() {
+fn address_record_stays_stale_until_the_next_lookup() {
     // Only the receiver's own moves invalidate its address.
     let dials = |ttl: i64, sticky: i64| {
         [

@@ -46,7 +46,7 @@ fn first(engine: &Engine) -> (u64, u64) {
 }
 
 #[test]
-fn both_ends_take_their_time_by_codec_and_direction() {
+fn encoding_and_decoding_time_depends_on_the_codec() {
     let every = Duration::millis(50);
     for (codec, write, read) in [(Codec::Compact, 2, 3), (Codec::Json, 5, 7)] {
         let (took, bytes) = first(&run(chain(codec, 2, every, 5, &[])));
@@ -93,7 +93,7 @@ fn meters_count_exactly_what_was_sent_and_received() {
 }
 
 #[test]
-fn what_is_lost_is_paid_for_and_what_never_went_is_not() {
+fn frames_lost_in_transit_are_charged_but_queue_drops_are_not() {
     let dials = [&ROUND[..], &[("reliable.loss", 1_000_000), ("bandwidth.capacity", 100)]].concat();
     let lossy = |broken: &[&str], queue: i64| {
         let dials = [&dials[..], &[("bandwidth.queue", queue)]].concat();
@@ -113,7 +113,7 @@ fn what_is_lost_is_paid_for_and_what_never_went_is_not() {
 }
 
 #[test]
-fn a_message_s_fate_adds_up_to_its_journey() {
+fn recorded_delays_sum_to_the_end_to_end_latency() {
     let dials = [("transport-cost.slowness", 1_500_000)];
     let faults = faults_with(&["transport-cost"], &dials);
     let engine = run(gossip(Topology::ring(5, Duration::ZERO), Duration::secs(2), faults));
@@ -135,7 +135,7 @@ fn a_message_s_fate_adds_up_to_its_journey() {
 }
 
 #[test]
-fn the_gauge_counts_what_waits_at_each_node() {
+fn gauge_shows_the_input_queue_length_of_each_node() {
     let setup = chain(Codec::Json, 1, Duration::micros(200), 100, &[]);
     let mut engine = Engine::new(Arc::new(setup));
     let mut most = BTreeMap::new();
@@ -160,7 +160,7 @@ fn row<'t>(text: &'t str, begins: &str) -> Vec<&'t str> {
 }
 
 #[test]
-fn the_dials_start_at_what_was_measured() {
+fn dial_defaults_match_the_documented_benchmarks() {
     let text = include_str!("../../../docs/performance.md");
     let nanos = |cell: &str| {
         let (number, unit) = cell.split_once(' ').expect("a number and its unit");
