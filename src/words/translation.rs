@@ -1,7 +1,7 @@
-//! The translation in use. Without one, every function here returns the English text.
+//! The active translation. If none is installed, look-ups return the English text.
 //!
-//! Compiled-in texts have no name at run time, so they are found by their English text. The translation belongs to a
-//! thread: the page has one, and tests of different languages can run side by side.
+//! Compiled-in strings have no key at run time, so they are looked up by their English text. The translation
+//! is thread-local: the page has a single thread, and tests for different languages can run in parallel.
 
 use std::borrow::Cow;
 use std::cell::Cell;
@@ -12,9 +12,10 @@ use crate::{controls, entries, fill};
 #[derive(Default)]
 struct Translation {
     by_name: BTreeMap<&'static str, &'static str>,
-    /// The first translation of each English text.
+    /// Maps each English string to its first translation.
     by_english: BTreeMap<&'static str, &'static str>,
-    /// Other translations of the same English text: the name's tag, the English, and the translation.
+    /// Additional translations for keys that share an English string, as (hash of the key, English,
+    /// translation).
     variants: Vec<(u16, &'static str, &'static str)>,
 }
 
@@ -22,9 +23,10 @@ thread_local! {
     static IN_USE: Cell<Option<&'static Translation>> = const { Cell::new(None) };
 }
 
-/// Translates this thread's texts from now on. Both arguments are files of texts, which are matched by name.
+/// Installs a translation for the current thread. Both arguments are the contents of string files, whose
+/// entries are matched by key.
 ///
-/// A text stays English if its translation is missing, blank, or has other [`placeholders`].
+/// A string stays in English if its translation is missing, is blank, or has different [`placeholders`].
 ///
 /// ```
 /// use lightcone_words::{install_translation, translate};
@@ -52,7 +54,8 @@ pub fn install_translation(english: &str, translated: &str) {
     IN_USE.set(Some(Box::leak(Box::new(all))));
 }
 
-/// Some texts are put into HTML. A `<` that could open a tag becomes its full-width form, so no caller has to escape them.
+/// Replaces each `<` that could open an HTML tag with its full-width form, so that translations can be
+/// inserted into HTML without escaping.
 fn without_markup(text: &str) -> String {
     let mut plain = String::new();
     for (nth, piece) in controls::printable(text).split('<').enumerate() {
@@ -64,23 +67,25 @@ fn without_markup(text: &str) -> String {
     plain
 }
 
-/// The names between braces in a text, in its order.
+/// Returns the names of the `{name}` placeholders in `text`, in order.
 pub fn placeholders(text: &str) -> impl Iterator<Item = &str> {
     text.split('{').skip(1).filter_map(|piece| Some(piece.split_once('}')?.0))
 }
 
-/// Whether two texts have the same placeholders, in any order and number.
+/// Returns whether two strings use the same set of placeholders.
 pub fn has_placeholders_of(text: &str, english: &str) -> bool {
     let covers = |one, other| placeholders(one).all(|name| placeholders(other).any(|it| it == name));
     covers(text, english) && covers(english, text)
 }
 
-/// The translation of an English text from a static, or else the text itself. Not for what a user has written.
+/// Translates a built-in English string, or returns it unchanged if it has no translation. Do not use this on
+/// user input.
 pub fn translate(english: &str) -> &str {
     IN_USE.get().and_then(|all| all.by_english.get(english)).map_or(english, |text| text)
 }
 
-/// [`translate`] for a text that a program has formatted: `part 2 of 3` is also looked up as `part {1} of {2}`.
+/// Translates an already formatted string. Works like [`translate`], but also looks up `part 2 of 3` as
+/// `part {1} of {2}`.
 pub fn translate_formatted(english: &str) -> Cow<'_, str> {
     let Some(all) = IN_USE.get() else { return Cow::Borrowed(english) };
     if let Some(text) = all.by_english.get(english) {
@@ -90,7 +95,8 @@ pub fn translate_formatted(english: &str) -> Cow<'_, str> {
     all.by_english.get(pattern.as_str()).map_or(Cow::Borrowed(english), |text| fill(text, &numbers).into())
 }
 
-/// A text with `{1}` to `{4}` in place of its first numbers, and the values of these placeholders.
+/// Replaces the first four numbers in `text` with `{1}` to `{4}`. Returns the resulting template and the
+/// placeholders' values.
 pub fn numbers_as_placeholders(mut text: &str) -> (String, Vec<(&str, &str)>) {
     let (mut pattern, mut numbers) = (String::new(), Vec::new());
     for name in ["1", "2", "3", "4"] {
@@ -103,7 +109,7 @@ pub fn numbers_as_placeholders(mut text: &str) -> (String, Vec<(&str, &str)>) {
     (pattern + text, numbers)
 }
 
-/// Runs `make` without the translation, for texts that are stored or sent.
+/// Runs `make` with translation disabled, to produce strings that are stored or sent.
 pub fn in_english<T>(make: impl FnOnce() -> T) -> T {
     let translation = IN_USE.take();
     let made = make();
@@ -115,7 +121,8 @@ pub(crate) fn by_name(name: &str) -> Option<&'static str> {
     IN_USE.get()?.by_name.get(name).copied()
 }
 
-/// [`translate`] for the text whose name has this [`tag`].
+/// Translates a string like [`translate`], using the [`tag`] of its key to distinguish keys with the same
+/// English text.
 #[doc(hidden)]
 #[inline(never)]
 pub fn translate_tagged(english: &'static str, tag: u16) -> &'static str {
@@ -123,7 +130,8 @@ pub fn translate_tagged(english: &'static str, tag: u16) -> &'static str {
     variant.map_or_else(|| translate(english), |it| it.2)
 }
 
-/// Tells apart names that have the same English text. 13 bits take two bytes in WebAssembly; the name would take twenty.
+/// Returns a 13-bit hash of a key, to distinguish keys with the same English text. The hash takes two bytes
+/// in WebAssembly, whereas the key would take about twenty.
 #[doc(hidden)]
 pub const fn tag(name: &str) -> u16 {
     (crate::catalogue::hash(name) >> 19) as u16

@@ -1,17 +1,17 @@
-//! Brings the files that the page hands over into the worker's memory. Must not know what they hold.
+//! Reads the files passed by the page into the worker's memory. Must not depend on their contents.
 
 use js_sys::{Array, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, ReadableStreamByobReader};
 
-/// How many bytes are asked for at a time.
+/// Size of each read from a blob, in bytes.
 const CHUNK: u32 = 1 << 19;
 
-/// The bytes of blobs and arrays, one behind the other.
+/// Reads the blobs and byte arrays in `files` and concatenates their contents.
 ///
 /// # Errors
-/// The place of the first that the browser can't read.
+/// Returns the index of the first file that the browser cannot read.
 pub async fn read(files: &Array) -> Result<Vec<u8>, u32> {
     let size: f64 = files.iter().filter_map(|file| file.dyn_ref().map(Blob::size)).sum();
     let mut bytes = Vec::with_capacity(size as usize);
@@ -24,7 +24,8 @@ pub async fn read(files: &Array) -> Result<Vec<u8>, u32> {
     Ok(bytes)
 }
 
-/// Reads through one small buffer where the browser can, which takes half as long as filling a large one and copying that.
+/// Appends a blob's contents to `bytes`. Where the browser supports it, streams large blobs through a small
+/// reused buffer, which is twice as fast as reading and then copying the whole blob.
 async fn read_blob(blob: &Blob, bytes: &mut Vec<u8>) -> Result<(), JsValue> {
     let is_large = blob.size() > f64::from(CHUNK);
     let Some(Ok(reader)) = is_large.then(|| ReadableStreamByobReader::new(&blob.stream())) else {

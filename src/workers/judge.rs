@@ -1,7 +1,7 @@
-//! The worker that judges learners' code for the page: a module of its own, fetched at first use.
+//! The web worker that checks learners' code. It is a separate WebAssembly module, fetched on first use.
 //!
-//! For the sandbox the page makes a second instance on its own thread. That one has no JavaScript glue, so its exports
-//! take and give numbers only.
+//! For the sandbox, the page also instantiates this module on its own thread. That instance has no JavaScript
+//! glue, so its exports take and return only numbers.
 
 #[cfg(target_arch = "wasm32")]
 mod sandbox {
@@ -10,13 +10,13 @@ mod sandbox {
     use wasm_bindgen::prelude::wasm_bindgen;
 
     thread_local! {
-        /// Holds a text, a request or an answer.
+        /// The buffer through which the page passes source code and requests, and receives replies.
         static BUFFER: RefCell<Vec<u8>> = const { RefCell::new(Vec::new()) };
-        /// The text that requests are about.
+        /// The source code of the current sandbox program.
         static TEXT: RefCell<String> = const { RefCell::new(String::new()) };
     }
 
-    /// Gives the buffer this length, and returns its address.
+    /// Resizes the shared buffer to `length` bytes and returns its address.
     #[wasm_bindgen]
     pub fn sandbox_buffer(length: usize) -> usize {
         BUFFER.with_borrow_mut(|buffer| {
@@ -25,13 +25,13 @@ mod sandbox {
         })
     }
 
-    /// Takes the buffer as the text of the following requests.
+    /// Uses the contents of the shared buffer as the program source for subsequent requests.
     #[wasm_bindgen]
     pub fn sandbox_text() {
         TEXT.set(BUFFER.with_borrow(|buffer| String::from_utf8_lossy(buffer).into_owned()));
     }
 
-    /// Answers the request in the buffer, and returns the answer's length.
+    /// Replaces the request in the shared buffer with its reply, and returns the reply's length.
     #[wasm_bindgen]
     pub fn sandbox_answer() -> usize {
         BUFFER.with_borrow_mut(|buffer| {
@@ -46,12 +46,12 @@ fn main() {
     lightcone_workers::listen(|message| {
         use lightcone_judge::{Answer, Ask};
 
-        // The two catalogues of a translation, which need no answer.
+        // An array holds the English and translated string files, and needs no reply.
         if js_sys::Array::is_array(&message) {
             let file = |place| js_sys::Array::from(&message).get(place).as_string().unwrap_or_default();
             return lightcone_words::install_translation(&file(0), &file(1));
         }
-        // A sandbox program. The page only needs to know that reading it ends.
+        // A byte array is a sandbox program. The page only needs to know that checking it terminates.
         if let Some(text) = wasm_bindgen::JsCast::dyn_ref::<js_sys::Uint8Array>(&message) {
             let _ = lightcone_judge::sandbox::check(&String::from_utf8_lossy(&text.to_vec()));
             return lightcone_workers::reply(&wasm_bindgen::module());

@@ -1,7 +1,8 @@
-//! The worker that packs a teacher's course for the page: a module of its own, fetched at first use.
+//! The web worker that packages a teacher's course. It is a separate WebAssembly module, fetched on first
+//! use.
 //!
-//! `www/maker.js` sends `[format, title, list, lessons, files]`, the last two as pairs of a name and its content. The answer is
-//! the download's bytes, or a sentence.
+//! `www/maker.js` sends `[format, title, list, lessons, files]`, where the last two are arrays of
+//! name-content pairs. The reply is the package's bytes or an error message.
 
 fn main() {
     #[cfg(target_arch = "wasm32")]

@@ -1,7 +1,8 @@
-//! The worker that reads logs, figures and zips for the page: a module of its own, fetched when the first file is opened.
+//! The web worker that parses logs, figures and zips. It is a separate WebAssembly module, fetched when the
+//! first file is opened.
 //!
-//! So the page's module carries no reader of any format, and a file that takes long holds up nobody. Must not know what
-//! is done with what was read.
+//! This keeps the parsers out of the page's module, and stops slow files from blocking the UI. Must not
+//! depend on how the results are used.
 
 #[cfg(target_arch = "wasm32")]
 mod files;
@@ -9,14 +10,16 @@ mod files;
 mod zip;
 
 fn main() {
-    // A message is the question and then the files. The answer is bytes, or the place of a file that the browser can't read.
+    // A message holds the request followed by the files. The reply is bytes, or the index of a file that the
+    // browser cannot read.
     #[cfg(target_arch = "wasm32")]
     lightcone_workers::listen(|message| {
         use js_sys::{Array, Uint8Array};
         use lightcone_import::worker;
         use wasm_bindgen::JsCast;
 
-        // A number says that a log is about to come: so many bytes of memory are written to while somebody looks for it.
+        // A number announces a log: touch that many bytes of memory in advance, while the user is still
+        // choosing the file.
         if let Some(bytes) = message.as_f64() {
             std::hint::black_box(vec![1_u8; bytes as usize]);
             return;

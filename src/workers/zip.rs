@@ -1,11 +1,13 @@
-//! Finds files in a zip for the page. The message is the marker, the limit and the zip, as `archive::files` takes them.
+//! Extracts files from a zip for the page. The request holds the marker, the limit and the zip, which are
+//! passed to `archive::files`.
 
 use js_sys::{Array, Uint8Array};
 use lightcone_import::archive::{self, Entry};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Blob;
 
-/// An array with the path of each file and then its bytes or why it has none; or why the zip cannot be read.
+/// Extracts the matching files from a zip. Returns a flat array in which each path is followed by the file's
+/// bytes or an error message. If the zip itself is unreadable, returns only an error message.
 pub async fn files(marker: &str, parts: &Array) -> JsValue {
     let pair = |(name, bytes): Entry| {
         [name.into(), bytes.map_or_else(JsValue::from, |bytes| Uint8Array::from(bytes.as_slice()).into())]

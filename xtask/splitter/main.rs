@@ -1,6 +1,8 @@
-//! `splitter MODULE FOLDER` cuts the page's module at its split points. It is a package of its own so that `serve` need not compile it.
+//! `splitter MODULE FOLDER` splits the page's WebAssembly module into chunks at its split points. It is a
+//! separate package so that `serve` need not compile it.
 //!
-//! `FOLDER` gets `main.wasm`, the chunks, and `chunks.txt`, whose lines name a split point and one of its chunks.
+//! It writes `main.wasm`, the chunks and `chunks.txt` to `FOLDER`. Each line of `chunks.txt` names a split
+//! point and one of its chunks.
 
 use std::collections::BTreeMap;
 use std::error::Error;

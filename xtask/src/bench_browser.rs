@@ -1,4 +1,5 @@
-//! `bench-browser`, `bench-lines` and `bench-waits`: timings of the release page in Chromium.
+//! The `bench-browser`, `bench-lines` and `bench-waits` commands, which benchmark the release page in
+//! Chromium.
 
 use crate::page::Form;
 use crate::{Done, say, shell, site, tools};
@@ -15,10 +16,11 @@ pub fn run() -> Done {
     pages("waits.mjs", &[])
 }
 
-/// Times the release page by a script of the browser tests, beside older ones, in these folders.
+/// Runs a benchmark `script` from the browser tests on the release page, and on the older builds in the
+/// folders `others` for comparison.
 ///
 /// # Errors
-/// When a tool is missing and cannot be installed, or a page does not come up.
+/// Fails if a required tool cannot be installed or a page does not load.
 pub fn pages(script: &str, others: &[&str]) -> Done {
     let browser = tools::browser::install()?;
     tools::node::install()?;

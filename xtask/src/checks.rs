@@ -1,8 +1,8 @@
-//! The commands `ci`, which runs what `cargo test` leaves out, `test`, which runs chosen parts, and `check`, which runs the
-//! checks that an edit touches.
+//! The `test`, `ci` and `check` commands. The checks are divided into named *parts*: `test` runs selected
+//! parts, `ci` runs those that `cargo test` omits, and `check` runs those affected by an edit.
 //!
-//! All parts run even after one has failed. A part fails if a tool that it needs cannot be installed: nothing is skipped.
-//! The commands select the same packages and profiles, so each reuses the others' builds.
+//! All parts run even if one fails. A part whose tools cannot be installed fails rather than being skipped.
+//! The commands use the same packages and profiles, so they share build artefacts.
 
 mod browser;
 mod changes;
@@ -33,14 +33,14 @@ use plan::{Plan, Step};
 use report::Report;
 use workspace::Workspace;
 
-/// The jobs that install the tools of `test`, and those of `ci`.
+/// Name of the background job that installs the tools for `test`. `ALL_TOOLS` is the one for `ci`.
 const TEST_TOOLS: &str = "test-tools";
 const ALL_TOOLS: &str = "tools";
 
-/// Runs the parts that `options` select: see [`Selection`].
+/// Runs `cargo xtask test` with the checks that `options` select. See [`Selection`].
 ///
 /// # Errors
-/// When a part fails, runs nothing or skips a test, or an option is unknown.
+/// Fails if a check fails, runs no tests or skips one, or if an option is unknown.
 pub fn test(options: &[&str]) -> Done {
     run(&Selection::parse(options)?, false)
 }
@@ -48,7 +48,7 @@ pub fn test(options: &[&str]) -> Done {
 /// Runs the checks that continuous integration adds to `cargo test`.
 ///
 /// # Errors
-/// When a part fails, runs nothing or skips a test, or an option is unknown.
+/// Fails if a check fails, runs no tests or skips one, or if an option is unknown.
 pub fn ci(options: &[&str]) -> Done {
     let (resume, options): (Vec<&str>, Vec<&str>) = options.iter().partition(|option| **option == "--resume");
     run(&Selection::parse_ci(&options)?, !resume.is_empty())
@@ -83,7 +83,7 @@ fn run(selection: &Selection, is_resumed: bool) -> Done {
     let mut built = Ok(());
     for (nth, part) in (1..).zip(parts) {
         if let Some(Err(why)) = tools.take_if(|_| part.after != After::Nothing).map(|job| report.join(job)) {
-            // The part that needs the tool tries again, and fails.
+            // Only warn here. The part that needs the tool retries and reports the failure.
             say::warning(&why);
         }
         if let Some(job) = page.take_if(|_| part.after == After::ToolsAndPage) {
@@ -106,10 +106,10 @@ fn run(selection: &Selection, is_resumed: bool) -> Done {
     report.finish()
 }
 
-/// Runs the checks that the changed files touch: see [`changes::since`] and [`Plan`].
+/// Runs the checks affected by the changed files. See [`changes::since`] and [`Plan`].
 ///
 /// # Errors
-/// When a part fails, or git cannot list the changes.
+/// Fails if a check fails or git cannot list the changes.
 pub fn check(since: Option<&str>) -> Done {
     let (described, files) = changes::since(since)?;
     if files.is_empty() {
@@ -164,7 +164,7 @@ pub fn check(since: Option<&str>) -> Done {
     if let Some((page, built)) = page {
         if plan.has_browser_tests() {
             let [files, lessons] = [&plan.browser, &plan.lessons].map(|it| Vec::from_iter(it.clone()));
-            // In the full size, or an edited test might not run.
+            // Run all cases, because the reduced set might omit an edited test.
             report.part("browser", "Browser tests", || {
                 built.clone()?;
                 browser::run_chosen(page, &files, &lessons)
@@ -178,13 +178,13 @@ pub fn check(since: Option<&str>) -> Done {
     report.finish()
 }
 
-/// The work of a background [`Job`], which runs as `xtask job NAME`.
+/// Runs the background [`Job`] called `name`. This is the entry point of `xtask job NAME`.
 ///
 /// # Errors
-/// When the work fails.
+/// Fails if the job fails or does not exist.
 pub fn job(name: &str) -> Done {
     use tools::{browser, cargo_tools};
-    // `and` tries every tool, since different parts need them.
+    // `and` is eager, so every tool is tried even after a failure. Different parts need different tools.
     match name {
         TEST_TOOLS => browser::install().and(cargo_tools::install_wasm_bindgen()).map(drop),
         ALL_TOOLS => {

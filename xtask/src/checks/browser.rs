@@ -1,4 +1,4 @@
-//! The browser tests: one Node process for each file, as many at once as there are cores.
+//! Runs the browser tests in parallel, with one Node process per file.
 
 use std::cmp::Reverse;
 use std::fs;
@@ -17,10 +17,10 @@ use crate::dist::Part;
 use crate::page::{self, Form};
 use crate::{Done, say, shell, site, tools};
 
-/// The file that plays every lesson. Its tests are named `LESSON is played …`.
+/// The browser test file that plays through every lesson. Its tests are named `LESSON is played …`.
 pub const ALL_LESSONS: &str = "all-lessons";
 
-/// The files that `cargo xtask test` runs on the development page: a few tests of each screen.
+/// The browser test files that `cargo xtask test` runs on the development page: a few tests for each screen.
 const QUICK: [&str; 11] = [
     "address",
     "cluster",
@@ -35,7 +35,7 @@ const QUICK: [&str; 11] = [
     "world",
 ];
 
-/// The files of the part `panels`: the Lab's panels and the teachers' tools.
+/// The browser test files of the `panels` check, which covers the Lab's panels and the tools for teachers.
 const PANELS: [&str; 21] = [
     "compare",
     "exports",
@@ -60,30 +60,31 @@ const PANELS: [&str; 21] = [
     "worlds",
 ];
 
-/// The width at which the small size of [`ALL_LESSONS`] plays the path's lessons. `cargo xtask test` runs these plays.
+/// Viewport width in pixels at which a reduced run of [`ALL_LESSONS`] plays the lessons of the learning path.
+/// `cargo xtask test` plays lessons only at this width.
 const CORE_WIDTH: u32 = 1366;
 
-/// A test file's name, with a pattern for test names if only some of its tests run.
+/// A test file's name, with an optional pattern that filters its tests by name.
 type File<'a> = (&'a str, Option<String>);
 
-/// The file that runs in Firefox.
+/// The browser test file that runs in Firefox.
 const FIREFOX: &str = "firefox";
 
-/// The files that test downloads, with those downloads.
+/// The browser test files that need release downloads, each with the downloads to build for it.
 const DOWNLOADS: [(&str, &[Part]); 3] =
     [("single", &[Part::Html]), (FIREFOX, &[Part::Html]), ("zips", &[Part::Site, Part::Scorm])];
 
-/// The page under test.
+/// The build of the web page on which the browser tests run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Page {
-    /// The page that `serve` builds.
+    /// The development build, as made by `cargo xtask serve`.
     Development,
-    /// The optimised release.
+    /// The optimised release build.
     Release,
 }
 
 impl Page {
-    /// The name of the job that builds it.
+    /// Returns the name of the background job that builds this page.
     pub fn name(self) -> &'static str {
         match self {
             Self::Development => "development-page",
@@ -91,16 +92,16 @@ impl Page {
         }
     }
 
-    /// Builds it in the background.
+    /// Starts building the page in a background job.
     pub fn start_build(self) -> Job {
-        // Installed first, so that the job and a part do not install the same thing at once.
+        // Install the tools first, so that the job and a check do not install them concurrently.
         if let Err(why) = tools::rust::wasm_target().and(tools::node::install()) {
             say::warning(&why);
         }
         Job::start(self.name())
     }
 
-    /// Builds it.
+    /// Builds the page.
     pub fn build(self) -> Done {
         match self {
             Self::Development => page::make(Form::Development, &self.folder()),
@@ -113,7 +114,7 @@ impl Page {
         }
     }
 
-    /// Where it is built.
+    /// Returns the page's output folder.
     pub fn folder(self) -> PathBuf {
         match self {
             Self::Development => shell::target_dir().join("dist-check"),
@@ -122,7 +123,7 @@ impl Page {
     }
 }
 
-/// The names of all test files, without `.test.mjs`.
+/// Returns the names of all browser test files, without the `.test.mjs` suffix.
 pub fn names() -> Done<Vec<String>> {
     let folder = tools::node::folder();
     let entries = fs::read_dir(&folder).map_err(|why| format!("cannot read {}: {why}", folder.display()))?;
@@ -130,14 +131,14 @@ pub fn names() -> Done<Vec<String>> {
     Ok(entries.flatten().filter_map(name).collect())
 }
 
-/// The parts into which the files are divided.
+/// A group of browser test files that runs as one check.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Files {
-    /// [`ALL_LESSONS`].
+    /// The test file that plays every lesson, [`ALL_LESSONS`].
     Lessons,
-    /// [`PANELS`].
+    /// The test files listed in [`PANELS`].
     Panels,
-    /// All others.
+    /// All browser test files other than those for lessons and panels.
     Screens,
 }
 
@@ -151,17 +152,18 @@ impl Files {
     }
 }
 
-/// Runs a share of a part's files on its built page.
+/// Runs the browser tests of the group `part` that `share` selects. The page must already be built.
 pub fn run_share(part: Files, share: Share) -> Done<Counts> {
     match tools::browser::install_font() {
-        // `test` asks for nothing beyond the browser. The warning explains labels that a test finds too wide.
+        // `test` requires only the browser. The warning explains any failures about labels that are too wide.
         Err(why) if share == Share::Quick => say::warning(&why),
         outcome => outcome?,
     }
     run(share.page(), share.size(), files_of(part, share, &names()?))
 }
 
-/// Runs the test files in `names` in the full size, and plays `lessons` unless a file plays them all.
+/// Runs all cases of the browser test files in `names`. Also plays `lessons`, unless one of those files
+/// already plays every lesson.
 pub fn run_chosen(page: Page, names: &[String], lessons: &[String]) -> Done<Counts> {
     tools::browser::install_font()?;
     run(page, Size::All, with_lessons(names, lessons))
@@ -172,21 +174,21 @@ fn run(page: Page, size: Size, mut queue: Vec<File>) -> Done<Counts> {
     let browser = tools::browser::install()?;
     let firefox = names.contains(&FIREFOX).then(tools::browser::install_firefox).transpose()?;
     tools::node::install()?;
-    // Some tests compare the page's results with the program's.
+    // Some tests compare the page's results with those of the native binary.
     let program = native::program()?;
     let downloads = make_downloads(page, &names)?;
     // The harness logs each page that it opens, because Node counts a file without tests as a passed test.
     let opened = shell::target_dir().join("pages-opened.txt");
     fs::write(&opened, "").map_err(|why| format!("cannot write {}: {why}", opened.display()))?;
 
-    // Node's own runner sorts files by name, so the queue is ours.
+    // Use a custom queue, because Node's runner orders files by name.
     longest_first(&mut queue, |name| fs::metadata(path(name)).map_or(0, |file| file.len()));
     let (next, total) = (AtomicUsize::new(0), Mutex::new(Counts::default()));
     let finished = AtomicUsize::new(0);
     let work = || {
         while let Some((name, pattern)) = queue.get(next.fetch_add(1, Ordering::Relaxed)) {
             let mut node = shell::command("node");
-            // Without `--test`, which would start a second process for the file.
+            // Omit `--test`, which would start a second process for the file.
             node.arg("--test-reporter=spec")
                 .args(pattern.iter().map(|pattern| format!("--test-name-pattern={pattern}")))
                 .arg(path(name))
@@ -204,7 +206,7 @@ fn run(page: Page, size: Size, mut queue: Vec<File>) -> Done<Counts> {
         }
     };
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    // One file more than cores, since each also waits for frames and timers.
+    // Use one more worker than there are cores, because tests also wait for frames and timers.
     std::thread::scope(|scope| (0..=cores).for_each(|_| drop(scope.spawn(work))));
 
     if fs::read_to_string(&opened).is_ok_and(|lines| !lines.is_empty()) {
@@ -214,7 +216,7 @@ fn run(page: Page, size: Size, mut queue: Vec<File>) -> Done<Counts> {
     }
 }
 
-/// Makes the downloads that the files in `names` test, and returns their folder.
+/// Builds the release downloads needed by the test files in `names`, and returns their folder.
 fn make_downloads(page: Page, names: &[&str]) -> Done<PathBuf> {
     let folder = shell::target_dir().join("downloads-check");
     let wanted = DOWNLOADS.iter().filter(|(file, _)| names.contains(file));
@@ -224,12 +226,12 @@ fn make_downloads(page: Page, names: &[&str]) -> Done<PathBuf> {
     Ok(folder)
 }
 
-/// The files among `names` that belong to a part and a share.
+/// Returns the test files in `names` that belong to the group `part` and are selected by `share`.
 fn files_of(part: Files, share: Share, names: &[String]) -> Vec<File<'_>> {
     let core = (ALL_LESSONS, Some(format!(" at {CORE_WIDTH} px")));
     let files = |name| match (share, name) {
         (Share::Quick, ALL_LESSONS) => vec![core.clone()],
-        // Two processes, so that the one file uses two cores.
+        // Split this file across two processes, so that it uses two cores.
         (Share::Whole(_), ALL_LESSONS) => {
             vec![(name, Some(format!(" at (?!{CORE_WIDTH} px)"))), core.clone()]
         }
@@ -239,7 +241,8 @@ fn files_of(part: Files, share: Share, names: &[String]) -> Vec<File<'_>> {
     names.iter().map(String::as_str).filter(|name| Files::of(name) == part).flat_map(files).collect()
 }
 
-/// The files in `names`, and the plays of `lessons` unless a file plays them all.
+/// Returns the test files in `names`, plus a run of `ALL_LESSONS` filtered to `lessons` unless that file is
+/// already included.
 fn with_lessons<'a>(names: &'a [String], lessons: &[String]) -> Vec<File<'a>> {
     let mut files: Vec<_> = names.iter().map(|name| (name.as_str(), None)).collect();
     if !lessons.is_empty() && !names.iter().any(|name| name == ALL_LESSONS) {
@@ -248,12 +251,13 @@ fn with_lessons<'a>(names: &'a [String], lessons: &[String]) -> Vec<File<'a>> {
     files
 }
 
-/// Sorts so that no long file runs alone at the end: the file that plays all lessons, then by file size.
+/// Sorts test files so that no slow one runs alone at the end: first the file that plays all lessons, then by
+/// decreasing size.
 fn longest_first(files: &mut [File], size: impl Fn(&str) -> u64) {
     files.sort_by_key(|(name, _)| (*name != ALL_LESSONS, Reverse(size(name))));
 }
 
-/// Runs one file and prints its output in one piece.
+/// Runs one browser test file and prints its buffered output when it finishes.
 fn run_file(name: &str, node: &mut Command, is_filtered: bool) -> Counts {
     let watch = say::Stopwatch::start();
     let (succeeded, output) = match node.output() {
@@ -265,7 +269,7 @@ fn run_file(name: &str, node: &mut Command, is_filtered: bool) -> Counts {
     let mut counts = Counts::default();
     output.lines().for_each(|line| counts.read_node(line));
     if is_filtered {
-        // Node before version 22 reports the tests that the pattern leaves out as skipped.
+        // Before version 22, Node reports filtered-out tests as skipped.
         counts.skipped = 0;
     }
     if counts.failed == 0 && (!succeeded || counts.passed == 0) {

@@ -1,15 +1,15 @@
-//! The changed files, from git.
+//! Lists changed files using git.
 
 use crate::{Done, shell};
 
-/// How many changed files are printed.
+/// Maximum number of changed files to print.
 const MAX_LISTED: usize = 12;
 
-/// The files that differ from `revision`, untracked ones included, and a description of the comparison. Without a
-/// revision they are the uncommitted changes, or in a clean tree those of the last commit.
+/// Returns a description of the comparison and the files that differ from `revision`, including untracked
+/// ones. Without a revision, uses the uncommitted changes, or those of the last commit if the tree is clean.
 ///
 /// # Errors
-/// When git does not know the revision, or this is no repository.
+/// Fails if the revision is unknown or this is not a git repository.
 pub fn since(revision: Option<&str>) -> Done<(String, Vec<String>)> {
     if let Some(revision) = revision {
         return Ok((format!("since {revision}"), against(revision)?));
@@ -22,7 +22,7 @@ pub fn since(revision: Option<&str>) -> Done<(String, Vec<String>)> {
     }
 }
 
-/// The first files, in one line.
+/// Formats file names as one line, abbreviating a long list.
 pub fn listed(files: &[String]) -> String {
     match files.split_at_checked(MAX_LISTED) {
         Some((first, rest)) if !rest.is_empty() => format!("{} and {} more", first.join(", "), rest.len()),
@@ -42,7 +42,7 @@ fn against(revision: &str) -> Done<Vec<String>> {
     .map_err(|_| {
         format!("git finds no commit `{revision}` here. Name one with `--since`, or run `cargo xtask test`.")
     })?;
-    // Without renames, a moved file counts in both places.
+    // With `--no-renames`, a moved file is listed under both its old and its new path.
     let tracked = git(&["diff", "--name-only", "--no-renames", "--relative", "-z", commit.trim(), "--"])?;
     let untracked = git(&["ls-files", "--others", "--exclude-standard", "-z"])?;
     Ok([tracked, untracked].iter().flat_map(|list| list.split_terminator('\0')).map(str::to_owned).collect())

@@ -1,7 +1,9 @@
-//! Compares the public paths of the crate `lightcone` with a golden list, so that the facade grows only on purpose.
+//! Compares the public paths of the `lightcone` crate with a golden list, so that the public API changes only
+//! deliberately.
 //!
-//! rustdoc is called directly, on the libraries of the native tests. Its JSON needs `RUSTC_BOOTSTRAP`, and with that variable
-//! `cargo doc` would compile the dependencies again and invalidate the ordinary documentation.
+//! rustdoc is invoked directly, with the libraries already built for the native tests. Its JSON output needs
+//! `RUSTC_BOOTSTRAP`, and setting that for `cargo doc` would recompile the dependencies and invalidate the
+//! ordinary documentation.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -22,7 +24,7 @@ const ADDED: &str = "These paths are new, and the next release would promise the
 const GONE: &str = "These paths are gone or hidden. A released one must stay, if need be as a deprecated alias. If none \
                     was released, run this check with UPDATE_EXPECT=1.";
 
-/// A library as the native tests have built it.
+/// A library crate that was compiled for the native tests.
 struct Library {
     name: String,
     source: String,
@@ -30,10 +32,11 @@ struct Library {
     file: PathBuf,
 }
 
-/// Fails if a path was added or removed. With `UPDATE_EXPECT` set, it rewrites the list.
+/// Checks that no public API path was added or removed. With `UPDATE_EXPECT` set, rewrites the golden list
+/// instead.
 ///
 /// # Errors
-/// When a tool fails, or the list cannot be read or written.
+/// Fails if a tool fails or the list cannot be read or written.
 pub fn check() -> Done<Counts> {
     tools::node::install()?;
     let folder = shell::target_dir().join("facade");
@@ -51,7 +54,7 @@ pub fn check() -> Done<Counts> {
     Ok(Counts::check(differences.is_empty()))
 }
 
-/// One message for the added paths and one for the removed, if there are any.
+/// Returns up to two error messages, one for added API paths and one for removed ones.
 fn differences(golden: &str, paths: &str) -> Vec<String> {
     let [golden, paths] = [golden, paths].map(|list| list.lines().collect::<BTreeSet<_>>());
     let message = |(advice, changed): (&str, BTreeSet<&str>)| {
@@ -61,7 +64,8 @@ fn differences(golden: &str, paths: &str) -> Vec<String> {
     [(ADDED, &paths - &golden), (GONE, &golden - &paths)].into_iter().filter_map(message).collect()
 }
 
-/// Writes rustdoc's JSON of the root package and of the workspace packages below it, unless it is newer than their builds.
+/// Writes rustdoc JSON for the root package and its workspace dependencies to `folder`, skipping files that
+/// are up to date.
 fn document(folder: &Path) -> Done {
     let libraries = libraries()?;
     let metadata = ["metadata", "--format-version=1", "--locked", "--filter-platform=host-tuple"];
@@ -95,7 +99,8 @@ fn document(folder: &Path) -> Done {
     Ok(())
 }
 
-/// The libraries of the native tests by package id. After those tests, this compiles nothing.
+/// Returns the libraries built for the native tests, keyed by package ID. Compiles nothing if those tests are
+/// already built.
 fn libraries() -> Done<BTreeMap<String, Library>> {
     let messages = shell::output(cargo_test().args([
         "--test",
@@ -119,7 +124,7 @@ fn libraries() -> Done<BTreeMap<String, Library>> {
     Ok(messages.lines().filter_map(library).collect())
 }
 
-/// The dependencies of a package, without those of its tests and its build script.
+/// Returns a package's normal dependencies, excluding dev and build dependencies.
 fn dependencies<'m>(metadata: &'m Value, id: &'m Value) -> impl Iterator<Item = &'m Value> {
     let nodes = list(&metadata["resolve"]["nodes"]).iter().filter(move |node| node["id"] == *id);
     let is_normal = |it: &&Value| list(&it["dep_kinds"]).iter().any(|kind| kind["kind"].is_null());

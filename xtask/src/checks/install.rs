@@ -1,4 +1,4 @@
-//! The program as users get it: from its archive, from `cargo install`, and as packages for a registry.
+//! Tests the ways of distributing the binary: the release archive, `cargo install` and `cargo package`.
 
 use std::path::Path;
 
@@ -9,14 +9,14 @@ use crate::dist::{self, program, program::Build};
 use crate::shell::Scratch;
 use crate::{Done, shell, tools};
 
-/// Makes the program's archive around the built page in `site`, and tries it.
+/// Builds the binary's release archive with the page in `site` embedded, and smoke-tests it.
 pub fn archive(site: &Path, build: Build) -> Done<Counts> {
     let scratch = Scratch::new("archive")?;
     let (name, content) = program::package(site, build)?;
     try_program("LIGHTCONE_ARCHIVE", &dist::write(&scratch.0, &name, &content)?)
 }
 
-/// Installs the last commit with the feature `page`, and tries the program.
+/// Installs the last commit with `cargo install` and the `page` feature, and smoke-tests the binary.
 pub fn from_git() -> Done<Counts> {
     tools::rust::wasm_target()?;
     let scratch = Scratch::new("install")?;
@@ -33,9 +33,10 @@ pub fn from_git() -> Done<Counts> {
     try_program("LIGHTCONE_CLI", &scratch.0.join(format!("bin/lightcone{}", std::env::consts::EXE_SUFFIX)))
 }
 
-/// Packages the workspace, which also compiles each package from its own files alone.
+/// Runs `cargo package` on the workspace, which verifies that each package compiles from its own files alone.
 pub fn packages() -> Done<Counts> {
-    // A new folder each time: cargo caches packages by folder and version, and would compile those of an earlier run.
+    // Use a fresh folder, because Cargo caches packages by folder and version and would otherwise compile
+    // stale ones.
     let scratch = Scratch::new("package")?;
     Ok(succeeds(
         shell::cargo()

@@ -8,22 +8,22 @@ use std::thread::JoinHandle;
 
 use crate::{Done, say, shell};
 
-/// A running job.
+/// A handle to a background xtask process.
 pub struct Job {
-    /// Its name for [`super::job()`].
+    /// The job's name, as passed to [`super::job()`].
     pub name: &'static str,
     thread: JoinHandle<(Done, u64)>,
 }
 
 impl Job {
-    /// Starts the job.
+    /// Starts the job called `name` in a background process.
     pub fn start(name: &'static str) -> Self {
         say::step(&format!("In the background: {name} (output in {})", log(name).display()));
         let watch = say::Stopwatch::start();
         Self { name, thread: std::thread::spawn(move || (run(name), watch.seconds())) }
     }
 
-    /// Waits for the job and prints its output. Returns its outcome and its seconds.
+    /// Waits for the job and prints its output. Returns its result and its duration in seconds.
     pub fn join(self) -> (Done, u64) {
         say::step(&format!("Waiting for the background job: {}", self.name));
         let outcome = self.thread.join().expect("waiting for a process does not panic");

@@ -1,4 +1,4 @@
-//! The checks that run no test: formatting, lints, dependency rules and documentation.
+//! Static checks: formatting, lints, dependency rules and documentation.
 
 use std::collections::BTreeSet;
 use std::process::{Command, Stdio};
@@ -12,16 +12,16 @@ use crate::page::module::{PACKAGES, SHARED_BUILD};
 use crate::tools::rust::WASM;
 use crate::{Done, say, shell, tools};
 
-/// rustfmt.
+/// Checks formatting with rustfmt.
 pub fn format() -> Done<Counts> {
     tools::rust::components()?;
     Ok(succeeds(shell::cargo().args(["fmt", "--all", "--check"])))
 }
 
-/// ESLint and tsc. Their configurations in `tests/browser` list the files that are exempt.
+/// Runs ESLint and tsc. Their configurations in `tests/browser` list the exempt files.
 pub fn javascript() -> Done<Counts> {
     tools::node::install()?;
-    // Where `tsconfig.json` looks for the libraries' types.
+    // Install the libraries where `tsconfig.json` looks for their types.
     bundle::ALL.iter().try_for_each(|bundle| bundle.install(&shell::root().join("target")))?;
     let run = |script: &str, arguments: &[&str]| -> Done<Counts> {
         let path = tools::node::script(script).ok_or_else(|| {
@@ -35,14 +35,15 @@ pub fn javascript() -> Done<Counts> {
     )? + run("typescript/bin/tsc", &["--project", "tests/browser"])?)
 }
 
-/// actionlint on the GitHub workflows. They are named, because it looks for them only in a git clone.
+/// Runs actionlint on the GitHub workflows. The files are passed explicitly, because actionlint discovers
+/// them only in a git clone.
 pub fn workflows() -> Done<Counts> {
     let folder = shell::root().join(".github/workflows");
     let files = folder.read_dir().map_err(|why| format!("cannot read {}: {why}", folder.display()))?;
     Ok(succeeds(shell::command(tools::actionlint::install()?).args(files.flatten().map(|file| file.path()))))
 }
 
-/// rustfmt and Clippy on the benchmarks, which are outside the workspace.
+/// Runs rustfmt and Clippy on the benchmarks, which are outside the workspace.
 pub fn benches() -> Done<Counts> {
     tools::rust::components()?;
     let manifest = ["--manifest-path", "benches/Cargo.toml"];
@@ -57,12 +58,12 @@ pub fn benches() -> Done<Counts> {
     Ok(format + clippy)
 }
 
-/// Clippy for both platforms.
+/// Runs Clippy for the native and WebAssembly targets.
 pub fn clippy(size: Size) -> Done<Counts> {
     Ok(clippy_native()? + clippy_wasm(size)?)
 }
 
-/// Clippy on all native targets.
+/// Runs Clippy on all native targets.
 pub fn clippy_native() -> Done<Counts> {
     tools::rust::components()?;
     let clippy = |targets: &[&str]| {
@@ -70,13 +71,13 @@ pub fn clippy_native() -> Done<Counts> {
         cargo.args(["clippy", "--workspace", "--exclude", UNITS, "--locked", "--quiet"]).args(targets);
         succeeds(cargo.args(["--", "-D", "warnings"]))
     };
-    // `--all-targets` leaves out what a plain `cargo test` leaves out.
+    // `--all-targets` omits the sweeps, as a plain `cargo test` does.
     let clippy = clippy(&["--all-targets"]) + clippy(&["--test", SWEEPS]);
     Ok(clippy + native_without_wasm_bindgen()?)
 }
 
-/// Clippy on the page's programs, the WebAssembly tests, and the workspace packages below them. In the small size it makes
-/// the build that the parts `wasm` and `trunk` then use.
+/// Runs Clippy on the WebAssembly binaries and tests and their workspace dependencies. With `Size::Small`, it
+/// lints during a real build that the `wasm` and `trunk` checks then reuse.
 pub fn clippy_wasm(size: Size) -> Done<Counts> {
     tools::rust::components()?;
     tools::rust::wasm_target()?;
@@ -93,7 +94,8 @@ pub fn clippy_wasm(size: Size) -> Done<Counts> {
     Ok(clippy + one_wasm_feature_set()?)
 }
 
-/// Whether a build succeeds without a warning. Cargo repeats those of packages that it need not compile again.
+/// Checks that `build` succeeds without warnings. Cargo replays cached warnings for packages that are up to
+/// date.
 fn has_no_warning(build: &mut Command) -> Done<Counts> {
     let built = build.arg("--message-format=json").stderr(Stdio::inherit()).output();
     let built = built.map_err(|why| format!("cannot start `{}`: {why}", shell::line_of(build)))?;
@@ -102,13 +104,13 @@ fn has_no_warning(build: &mut Command) -> Done<Counts> {
     Ok(Counts::check(built.status.success() && found.is_empty()))
 }
 
-/// The compiler's warnings and errors among cargo's lines of JSON.
+/// Extracts the compiler's warnings and errors from Cargo's JSON output.
 fn diagnostics(lines: &str) -> BTreeSet<String> {
     let messages = lines.lines().filter_map(|line| serde_json::from_str::<serde_json::Value>(line).ok());
     messages.filter_map(|it| it["message"]["rendered"].as_str().map(str::to_owned)).collect()
 }
 
-/// rustdoc, without warnings.
+/// Checks that rustdoc builds the documentation without warnings.
 pub fn docs() -> Done<Counts> {
     tools::rust::wasm_target()?;
     let doc = || {
@@ -117,12 +119,12 @@ pub fn docs() -> Done<Counts> {
         command
     };
     let native = succeeds(doc().arg("--workspace"));
-    // The page's modules exist only for its target.
+    // The page's modules are compiled only for WebAssembly.
     let page = ["--package", "lightcone", "--package", "lightcone-web", "--lib", "--target", WASM];
     Ok(native + succeeds(doc().args(page)))
 }
 
-/// The native program must not depend on wasm-bindgen.
+/// Checks that the native binary does not depend on wasm-bindgen.
 fn native_without_wasm_bindgen() -> Done<Counts> {
     let is_needed = tree(&["--package", "lightcone", "--edges", "normal"])?
         .iter()
@@ -136,7 +138,8 @@ fn native_without_wasm_bindgen() -> Done<Counts> {
     Ok(Counts::check(!is_needed))
 }
 
-/// The page and the WebAssembly tests must give their dependencies the same features, or those are compiled twice.
+/// Checks that the page and the WebAssembly tests enable the same dependency features, so that nothing is
+/// compiled twice.
 fn one_wasm_feature_set() -> Done<Counts> {
     let mut page = tree(&[&PACKAGES[..], &["--target", WASM, "--edges", "normal,build"]].concat())?;
     page.retain(|package| !package.starts_with("lightcone-workers "));
@@ -152,7 +155,7 @@ fn one_wasm_feature_set() -> Done<Counts> {
     Ok(Counts::check(page.is_subset(&tests)))
 }
 
-/// The packages of a dependency tree, each as `NAME VERSION FEATURES`.
+/// Runs `cargo tree` and returns each package as `NAME VERSION FEATURES`.
 fn tree(selection: &[&str]) -> Done<BTreeSet<String>> {
     let tree = shell::output(
         shell::cargo().args(["tree", "--locked", "--prefix", "none", "--format", "{p} {f}"]).args(selection),

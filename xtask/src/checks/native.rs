@@ -1,7 +1,7 @@
-//! The native tests.
+//! Runs the native tests.
 //!
-//! Every command selects the default packages, as a plain `cargo test` does, and narrows down by target. Selecting other
-//! packages would resolve other features, and compile the dependencies again.
+//! Every command selects the default packages, like a plain `cargo test`, and filters by target. Selecting
+//! other packages would resolve different features and recompile the dependencies.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -15,10 +15,10 @@ use super::report::counted;
 use crate::counts::Counts;
 use crate::{Done, shell};
 
-/// The test binary with the long runs, which a plain `cargo test` leaves out.
+/// Name of the test binary with the slow tests, which a plain `cargo test` omits.
 pub const SWEEPS: &str = "sweeps";
 
-/// The package `tests/units`, and the packages whose unit tests it compiles.
+/// Name of the package in `tests/units`, which compiles the unit tests of the packages in `IN_UNITS`.
 pub const UNITS: &str = "lightcone-units";
 pub const IN_UNITS: [&str; 9] = [
     "lightcone-course",
@@ -32,28 +32,31 @@ pub const IN_UNITS: [&str; 9] = [
     "lightcone-programs",
 ];
 
-/// `cargo test`.
+/// Runs `cargo test`.
 pub fn tests(size: Size) -> Done<Counts> {
     but_sweeps(cargo_test().arg("--no-fail-fast").envs([size.variable()]))
 }
 
-/// The doc tests that `cargo test` leaves out. With the root package cargo resolves the same features.
+/// Runs the doc tests that a plain `cargo test` omits. Also selects the root package, so that Cargo resolves
+/// the same features.
 pub fn doc_tests() -> Done<Counts> {
     let packages = IN_UNITS.iter().chain(&["lightcone"]).flat_map(|name| ["--package", name]);
     counted(cargo_test().args(["--doc", "--no-fail-fast"]).args(packages), Counts::read_cargo)
 }
 
-/// Runs tests among which some are ignored. Those do not count as skipped, since the part `sweeps` runs every ignored test.
+/// Runs a test command without counting ignored tests as skipped, because the `sweeps` check runs all of
+/// them.
 fn but_sweeps(command: &mut Command) -> Done<Counts> {
     Ok(Counts { skipped: 0, ..counted(command, Counts::read_cargo)? })
 }
 
-/// xtask's tests, in its own profile: they share its libraries.
+/// Runs xtask's own tests in the `dev` profile, to reuse its compiled dependencies.
 pub fn xtask() -> Done<Counts> {
     counted(cargo_test().args(["--package", "xtask", "--profile", "dev"]), Counts::read_cargo)
 }
 
-/// The unit tests of the packages in `units`, and some modules of the root package's test binaries.
+/// Runs the unit tests of the packages in `units`, and the selected modules of the integration test
+/// `binaries`.
 pub fn some(units: &BTreeSet<String>, binaries: &BTreeMap<String, Modules>) -> Done<Counts> {
     // One build of all targets keeps the cores busy.
     let mut build = cargo_test();
@@ -62,7 +65,7 @@ pub fn some(units: &BTreeSet<String>, binaries: &BTreeMap<String, Modules>) -> D
     build.args(binaries.keys().flat_map(|name| ["--test", name]));
     let messages = shell::output(&mut build)?;
     let mut counts = Counts::default();
-    // Started directly, since cargo would run the unit tests of every selected package.
+    // Run the executables directly, because Cargo would run the unit tests of every selected package.
     for (program, folder) in messages.lines().filter_map(|message| unit_tests(message, units)) {
         let mut command = shell::command(program);
         counts += but_sweeps(command.current_dir(&folder).env("CARGO_MANIFEST_DIR", &folder))?;
@@ -78,20 +81,22 @@ pub fn some(units: &BTreeSet<String>, binaries: &BTreeMap<String, Modules>) -> D
     Ok(counts)
 }
 
-/// The native program. Cargo builds it for any integration test, so after those tests this compiles nothing.
+/// Builds the native `lightcone` binary and returns its path. Compiles nothing if the integration tests are
+/// already built.
 pub fn program() -> Done<PathBuf> {
     shell::run(cargo_test().args(["--no-run", "--quiet", "--test", "system"]))?;
     Ok(shell::target_dir().join("debug").join(format!("lightcone{}", std::env::consts::EXE_SUFFIX)))
 }
 
-/// `cargo test`, without arguments that would change its builds.
+/// Creates a `cargo test` command with no arguments that would trigger a different build.
 pub fn cargo_test() -> Command {
     let mut command = shell::cargo();
     command.args(["test", "--locked"]);
     command
 }
 
-/// The test program and the package's folder, if this message of cargo is about the unit tests of one of `packages`.
+/// Parses a Cargo JSON message. If it describes the unit tests of one of `packages`, returns their executable
+/// and package folder.
 fn unit_tests(message: &str, packages: &BTreeSet<String>) -> Option<(PathBuf, PathBuf)> {
     let message: Value = serde_json::from_str(message).ok()?;
     let target = &message["target"];

@@ -7,7 +7,7 @@ use crate::counts::Counts;
 use crate::dist::Part;
 use crate::{Done, shell, tools};
 
-/// Makes the tarball of the built page in `site`, and runs its tests.
+/// Builds the npm tarball from the page in `site` and runs its tests.
 pub fn tests(site: &Path) -> Done<Counts> {
     tools::node::install()?;
     let browser = tools::browser::install()?;

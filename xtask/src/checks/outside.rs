@@ -1,5 +1,5 @@
-//! Builds the recipes of `docs/scripting.md` in a crate outside this workspace. Its manifest, its configuration and the
-//! example's output are read from that page.
+//! Builds the examples of `docs/scripting.md` in a crate outside this workspace. The crate's manifest,
+//! configuration and expected output are taken from that page.
 
 use std::fs;
 use std::process::Command;
@@ -15,10 +15,11 @@ use crate::{Done, say, shell};
 
 const MANUAL: &str = "docs/scripting.md";
 
-/// How the manual's manifest names the checkout.
+/// The quoted path to this repository in the manual's example `Cargo.toml`.
 const CHECKOUT: &str = "\"../lightcone\"";
 
-/// Runs the example, and tests the own scene natively and in Chromium.
+/// Runs the manual's example protocol in an external crate, and tests its custom scene natively and in
+/// Chromium.
 pub fn tests() -> Done<Counts> {
     let manual = read(MANUAL)?;
     let scratch = Scratch::new("outside")?;
@@ -56,7 +57,7 @@ pub fn tests() -> Done<Counts> {
     Ok(checks.into_iter().fold(Counts::default(), |sum, check| sum + Counts::check(check)))
 }
 
-/// The crate that the manual describes.
+/// Assembles the files of the example crate that the manual describes.
 fn files(manual: &str) -> Done<Files> {
     let mut files = Files::default();
     // A JSON string is valid TOML.
@@ -66,12 +67,12 @@ fn files(manual: &str) -> Done<Files> {
     files.put(".cargo/config.toml", block(manual, "toml", "[target.wasm32")?.to_owned());
     files.put("src/main.rs", read("examples/own_protocol.rs")?);
     files.put("tests/own_scene.rs", read("tests/web/own_scene.rs")?);
-    // So that a new version of a dependency cannot fail the check.
+    // Pin the dependencies, so that a new release of one cannot break the check.
     files.put("Cargo.lock", read("Cargo.lock")?);
     Ok(files)
 }
 
-/// The folder and profile of the development page, so that cargo reuses the libraries compiled for it.
+/// Makes `cargo` use the development page's target folder and profile, to reuse its compiled libraries.
 fn share_builds(cargo: &mut Command) {
     let profile = module::DEVELOPMENT;
     cargo.env("CARGO_TARGET_DIR", shell::target_dir()).args(["--profile", profile]);
@@ -80,7 +81,7 @@ fn share_builds(cargo: &mut Command) {
     }
 }
 
-/// The content of the fenced block in this language that begins with `start`.
+/// Returns the contents of the first code block in `language` that begins with `start`.
 fn block<'a>(manual: &'a str, language: &str, start: &str) -> Done<&'a str> {
     let mut blocks = manual.split("```").filter_map(|block| Some(block.strip_prefix(language)?.trim_start()));
     let found = blocks.find(|block| block.starts_with(start));

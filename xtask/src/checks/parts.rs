@@ -1,4 +1,4 @@
-//! The parts of `test` and `ci`, and their command lines.
+//! The table of named checks (*parts*) that `test` and `ci` run, and the parsing of those commands' options.
 
 use std::path::PathBuf;
 
@@ -8,33 +8,33 @@ use crate::Done;
 use crate::counts::Counts;
 use crate::dist::program::Build;
 
-/// How much is checked.
+/// Whether tests run a reduced or the full set of cases.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Size {
-    /// Every kind of test of the product, with fewer cases.
+    /// Runs every kind of product test, with a reduced set of cases.
     Small,
-    /// Every case, package and download.
+    /// Tests every case, package and download.
     All,
 }
 
 impl Size {
-    /// The variable and value that tell the tests.
+    /// Returns the name and value of the environment variable that tells tests whether to run all cases.
     pub fn variable(self) -> (&'static str, &'static str) {
         ("LIGHTCONE_ALL", if self == Self::All { "1" } else { "0" })
     }
 }
 
-/// The tests of a part that run.
+/// Selects how many of a check's tests run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Share {
-    /// Those of `test`, which has only some of the browser tests.
+    /// The subset for a plain `cargo xtask test`, which includes only some browser tests.
     Quick,
-    /// All of them.
+    /// All tests, with either the reduced or the full set of cases.
     Whole(Size),
 }
 
 impl Share {
-    /// How many cases each test has.
+    /// Returns whether tests run the reduced or the full set of cases.
     pub fn size(self) -> Size {
         match self {
             Self::Quick => Size::Small,
@@ -42,13 +42,13 @@ impl Share {
         }
     }
 
-    /// The page that the browser tests open.
+    /// Returns the build of the page that the browser tests use.
     pub fn page(self) -> Page {
         if self == Self::Quick { Page::Development } else { Page::Release }
     }
 }
 
-/// The command that runs a part. `test --all` runs every part.
+/// The commands that run a check by default. `test --all` runs every check.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Tier {
     Test,
@@ -57,7 +57,7 @@ enum Tier {
     All,
 }
 
-/// The background jobs that must end before a part starts.
+/// The background jobs that must finish before a check starts.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum After {
     Nothing,
@@ -65,7 +65,7 @@ pub enum After {
     ToolsAndPage,
 }
 
-/// A part of the checks.
+/// A named check, such as `clippy` or `wasm`, that `test` or `ci` can run.
 pub struct Part {
     pub name: &'static str,
     tier: Tier,
@@ -84,7 +84,7 @@ const fn part(
     Part { name, tier, after, title, run }
 }
 
-/// All parts in the order in which they run. `docs/contributing.md` describes each.
+/// All checks, in execution order. `docs/contributing.md` describes each.
 #[rustfmt::skip]
 const PARTS: &[Part] = {
     use After::{Nothing, Tools, ToolsAndPage as Built};
@@ -118,11 +118,12 @@ const PARTS: &[Part] = {
     ]
 };
 
-/// The parts of `ci` that compile nothing of the product, and the others. `.ci/run` has `cargo test` between them.
+/// Name of the group of CI checks that compile no product code; `LONG` names the rest. `.ci/run` runs
+/// `cargo test` between the two.
 const QUICK: &str = "quick";
 pub const LONG: &str = "long";
 
-/// Further names for `--only`, each for several parts.
+/// Named groups of checks that `--only` accepts.
 const GROUPS: [(&str, &[&str]); 5] = [
     (QUICK, &["format", "javascript", "xtask"]),
     (LONG, &["clippy", "doc-tests", "sweeps", "wasm", "trunk", "screens", "lessons", "panels"]),
@@ -131,7 +132,7 @@ const GROUPS: [(&str, &[&str]); 5] = [
     ("install", &["program", "npm", "cargo-install", "cargo-package"]),
 ];
 
-/// The program's archive around the built release page.
+/// Builds and tests the binary's archive, embedding the already built release page.
 pub fn archive() -> Done<Counts> {
     install::archive(&site(), Build::Checks)
 }
@@ -140,33 +141,33 @@ fn site() -> PathBuf {
     Page::Release.folder()
 }
 
-/// The parts that a command runs.
+/// The set of checks selected on the command line.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Chosen<'a> {
-    /// Those of `test`.
+    /// The default checks of `cargo xtask test`.
     Test,
-    /// Those of `ci`.
+    /// The checks of `cargo xtask ci`.
     Ci,
-    /// Every part.
+    /// Every check.
     All,
-    /// A part or a group.
+    /// The single check or group named with `--only`.
     Only(&'a str),
 }
 
-/// What `test` or `ci` runs.
+/// The parsed options of `test` or `ci`: which checks to run, and how thoroughly.
 pub struct Selection<'a> {
     pub share: Share,
     pub chosen: Chosen<'a>,
 }
 
 impl<'a> Selection<'a> {
-    /// The command `ci`.
+    /// The selection for `cargo xtask ci` without options.
     pub const CI: Self = Self { share: Share::Whole(Size::Small), chosen: Chosen::Ci };
 
-    /// Reads the options of `test`.
+    /// Parses the options of `cargo xtask test`.
     ///
     /// # Errors
-    /// When an option or a part is unknown.
+    /// Fails if an option or the name of a check is unknown.
     pub fn parse(options: &[&'a str]) -> Done<Self> {
         let (share, chosen) = match *options {
             [] => (Share::Quick, Chosen::Test),
@@ -187,10 +188,10 @@ impl<'a> Selection<'a> {
         Ok(selection)
     }
 
-    /// Reads the options of `ci`, apart from `--resume`.
+    /// Parses the options of `cargo xtask ci`, other than `--resume`.
     ///
     /// # Errors
-    /// When an option or a part is unknown.
+    /// Fails if an option or the name of a check is unknown.
     pub fn parse_ci(options: &[&'a str]) -> Done<Self> {
         match options {
             [] => Ok(Self::CI),
@@ -199,7 +200,7 @@ impl<'a> Selection<'a> {
         }
     }
 
-    /// The parts to run.
+    /// Returns the selected checks in execution order.
     pub fn parts(&self) -> impl Iterator<Item = &'static Part> {
         PARTS.iter().filter(|part| match self.chosen {
             Chosen::Test => matches!(part.tier, Tier::Test | Tier::Both),
@@ -212,7 +213,7 @@ impl<'a> Selection<'a> {
         })
     }
 
-    /// A sentence on what does not run, if anything.
+    /// Returns a message that says which checks this selection omits, if any.
     pub fn left_out(&self) -> Option<String> {
         let of = |tier| names(PARTS.iter().filter(|part| part.tier == tier));
         match self.chosen {
@@ -233,7 +234,7 @@ impl<'a> Selection<'a> {
     }
 }
 
-/// The names of these parts, as a list.
+/// Joins the names of `parts` with commas.
 pub fn names(parts: impl Iterator<Item = &'static Part>) -> String {
     Vec::from_iter(parts.map(|part| part.name)).join(", ")
 }

@@ -1,4 +1,4 @@
-//! Records which parts have passed on which tree, for `ci --resume`.
+//! Records which checks have passed for the current working tree, for `ci --resume`.
 
 use std::path::{Path, PathBuf};
 use std::{env, fs};
@@ -6,7 +6,8 @@ use std::{env, fs};
 use crate::page::files::Files;
 use crate::shell;
 
-/// The records for the working tree as it was when they were opened. Outside a git clone nothing is recorded.
+/// A record of passed checks, tied to the state of the working tree when the record was opened. Outside a git
+/// clone, no pass is recorded.
 pub struct Passed {
     root: PathBuf,
     folder: PathBuf,
@@ -14,7 +15,7 @@ pub struct Passed {
 }
 
 impl Passed {
-    /// Those of this repository.
+    /// Opens this repository's record of passed checks.
     pub fn open() -> Self {
         Self::of(shell::root(), shell::target_dir().join("passed"))
     }
@@ -23,12 +24,13 @@ impl Passed {
         Self { tree: tree_hash(&root), root, folder }
     }
 
-    /// Whether the last run of `name` passed on this tree, and the folder of its `output` is unchanged.
+    /// Returns whether the last run of check `name` passed on an identical working tree, and its `output`
+    /// folder is unchanged.
     pub fn has(&self, name: &str, output: Option<&Path>) -> bool {
         fs::read_to_string(self.folder.join(name)).is_ok_and(|kept| Some(kept) == self.stamp(output))
     }
 
-    /// Records a result. A pass counts only if the tree is still the same.
+    /// Records the result of a check. A pass counts only if the working tree has not changed in the meantime.
     pub fn record(&self, name: &str, output: Option<&Path>, has_passed: bool) {
         let stamp = self.stamp(output).filter(|_| has_passed && tree_hash(&self.root) == self.tree);
         let _only_costs_time = fs::create_dir_all(&self.folder)
@@ -41,7 +43,8 @@ impl Passed {
     }
 }
 
-/// A hash of the files that git does not ignore, the compiler's version, and the variables that change what tests do.
+/// Hashes the files that git does not ignore, the compiler version, and the environment variables that affect
+/// tests.
 fn tree_hash(root: &Path) -> Option<String> {
     let list = ["ls-files", "--cached", "--others", "--exclude-standard", "-z"];
     // The list is empty in a copy that an enclosing repository ignores.

@@ -1,4 +1,5 @@
-//! Maps changed files to the checks that `check` runs. Pure: the repository comes in as a [`Workspace`].
+//! Maps changed files to the checks that `cargo xtask check` runs. Does no I/O: the repository is described
+//! by a [`Workspace`].
 
 #[cfg(test)]
 mod tests;
@@ -11,29 +12,29 @@ use super::native::{IN_UNITS, SWEEPS};
 use super::workspace::{Platform, Workspace};
 use crate::page::texts::OPENING_LESSON;
 
-/// The root package.
+/// Name of the workspace's root package.
 const ROOT: &str = "lightcone";
 
-/// The package of the page's workers.
+/// Name of the package that contains the web workers.
 const WORKERS: &str = "lightcone-workers";
 
-/// The packages that build the product, and are no part of it.
+/// The packages that are build tools rather than part of the product.
 const TOOLS: [&str; 2] = ["xtask", "splitter"];
 
-/// A teacher's folder, which no check reads.
+/// The folder for a teacher's custom course, which no check reads.
 const OWN_COURSE: &str = "www/my-course/";
 
-/// The packages whose edits show in the browser first. For the others, native tests stand in.
+/// The UI packages, whose changes trigger browser tests. Other packages are covered by native tests.
 const INTERFACE: [&str; 5] = [ROOT, WORKERS, "lightcone-web", "lightcone-app", "lightcone-diagram"];
 
-/// Browser test files that assert what only a release has.
+/// Browser test files that need the release build of the page.
 const RELEASE_ONLY: [&str; 6] = ["chunks", "compression", "loading", "previews", "publish", "smoke"];
 
-/// The beginnings of the paths whose code runs only in a split page.
+/// Path prefixes of code that runs only when the page's WebAssembly is split into chunks.
 const SPLIT: [&str; 5] =
     ["src/web/kit/split.rs", "www/linker.js", "www/loader.js", "xtask/splitter/", "xtask/src/page/split.rs"];
 
-/// The browser test file for a word in a source's path, where the file's own name is not that word.
+/// Maps a word in a source path to the browser test file that covers it, where the two names differ.
 const TOPICS: [(&str, &str); 24] = [
     ("api", "script"),
     ("comparing", "compare"),
@@ -61,10 +62,10 @@ const TOPICS: [(&str, &str); 24] = [
     ("tokens", "access"),
 ];
 
-/// How many browser test files are chosen by topic. Edited test files run in addition.
+/// Maximum number of browser test files selected by matching source paths. Edited test files run in addition.
 const MAX_TOPICS: usize = 3;
 
-/// A check that runs whole or not at all.
+/// A check that runs either completely or not at all.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Step {
     Format,
@@ -81,7 +82,7 @@ pub enum Step {
     Archive,
 }
 
-/// All steps with their names.
+/// Every `Step` with its display name.
 const STEPS: [(Step, &str); 12] = [
     (Step::Format, "formatting"),
     (Step::Javascript, "ESLint and tsc"),
@@ -97,7 +98,8 @@ const STEPS: [(Step, &str); 12] = [
     (Step::Archive, "the program's archive"),
 ];
 
-/// Steps of `test --all` with the beginnings of the paths that select them. Any package's `lib.rs` also selects rustdoc.
+/// Checks that normally run only in `test --all`, with the path prefixes whose changes trigger them. Any
+/// `lib.rs` also triggers rustdoc.
 const BY_PATH: [(Step, &[&str]); 4] = [
     (Step::Benches, &["benches/"]),
     (Step::Docs, &["src/legacy.rs"]),
@@ -132,25 +134,26 @@ pub enum Modules {
     Only(BTreeSet<String>),
 }
 
-/// The checks for an edit.
+/// The checks to run for a set of changed files.
 pub struct Plan<'a> {
     workspace: &'a Workspace,
-    /// The checks that run whole.
+    /// The selected checks that cannot be narrowed down, such as formatting or Clippy.
     pub steps: BTreeSet<Step>,
     /// The packages whose unit tests run.
     pub units: BTreeSet<String>,
-    /// The root package's test binaries that run.
+    /// The integration test binaries to run, with the selected modules of each.
     pub binaries: BTreeMap<String, Modules>,
     /// The browser test files that run.
     pub browser: BTreeSet<String>,
-    /// The lessons that are played in the browser.
+    /// The lessons to play through in the browser.
     pub lessons: BTreeSet<String>,
-    /// For each browser test file, how many changed sources are about its topic.
+    /// For each browser test file, the number of changed source files whose paths match it.
     topics: BTreeMap<&'a str, usize>,
 }
 
 impl<'a> Plan<'a> {
-    /// The plan for these changed files, which are relative to the root and may be deleted.
+    /// Selects the checks for the changed `files`. Paths are relative to the repository root and may name
+    /// deleted files.
     pub fn new(workspace: &'a Workspace, files: &[String]) -> Self {
         let mut plan = Self {
             workspace,
@@ -161,7 +164,7 @@ impl<'a> Plan<'a> {
             lessons: BTreeSet::new(),
             topics: BTreeMap::new(),
         };
-        // The house rules apply to every file.
+        // The style rules in `tidy` apply to every file.
         plan.modules("system", &["tidy"]);
         files.iter().filter(|file| !file.starts_with(OWN_COURSE)).for_each(|file| plan.file(file));
         let mut topics = Vec::from_iter(plan.topics.clone());
@@ -170,12 +173,12 @@ impl<'a> Plan<'a> {
         plan
     }
 
-    /// Whether a browser test file runs or a lesson is played.
+    /// Returns whether the plan includes any browser test file or lesson playthrough.
     pub fn has_browser_tests(&self) -> bool {
         !self.browser.is_empty() || !self.lessons.is_empty()
     }
 
-    /// The page that the checks need, if any.
+    /// Returns the build of the page that the selected checks need, if any.
     pub fn page(&self) -> Option<Page> {
         let is_release = RELEASE_ONLY.iter().any(|name| self.browser.contains(*name));
         if is_release || self.steps.contains(&Step::Archive) {
@@ -184,7 +187,7 @@ impl<'a> Plan<'a> {
         self.has_browser_tests().then_some(Page::Development)
     }
 
-    /// What only `test --all` runs.
+    /// Describes the checks that this plan omits and `test --all` would run.
     pub fn left_out(&self) -> Vec<String> {
         let steps = STEPS.iter().filter(|(step, _)| !self.steps.contains(step));
         let mut left: Vec<String> = steps.map(|(_, name)| (*name).to_owned()).collect();
@@ -238,12 +241,12 @@ impl<'a> Plan<'a> {
                 self.steps.extend([Step::Trunk]);
             }
             ["docs", "contributing.md"] => {
-                // They compare its table of parts with the code.
+                // xtask's tests compare this page's table of checks with the code.
                 self.steps.insert(Step::XtaskTests);
                 self.modules("system", &["docs"]);
             }
             ["docs", name] if name.ends_with(".md") => {
-                // The page's guides and its reference are made from them.
+                // The page's built-in guides and reference are generated from these files.
                 self.steps.insert(Step::XtaskTests);
                 self.modules("system", &["docs"]);
             }
@@ -272,7 +275,7 @@ impl<'a> Plan<'a> {
         }
     }
 
-    /// A changed `file` of a package.
+    /// Adds the checks for a changed `file` in `package`.
     fn package(&mut self, package: &str, file: &str) {
         self.steps.insert(Step::NativeClippy);
         let native = self.workspace.with_dependents(package, Platform::Native);
@@ -294,18 +297,18 @@ impl<'a> Plan<'a> {
         }
     }
 
-    /// Whether a package is part of the native program, or of the page.
+    /// Returns whether `package` is compiled into the product on `platform`.
     fn is_built_for(&self, package: &str, platform: Platform) -> bool {
         let dependents = self.workspace.with_dependents(package, platform);
         dependents.contains(ROOT) || (platform == Platform::Wasm && dependents.contains(WORKERS))
     }
 
-    /// A changed `file` below `www`.
+    /// Adds the checks for a changed `file` under `www`.
     fn www(&mut self, path: &[&str], file: &str) {
         match path {
             ["lessons", name] => {
                 self.modules("system", &["lessons", "guided"]);
-                // The addresses of a lesson's steps are part of the release.
+                // The URLs of a lesson's steps must stay compatible with the release.
                 self.binary("released");
                 self.lesson(name);
             }
@@ -345,7 +348,7 @@ impl<'a> Plan<'a> {
         }
     }
 
-    /// A changed file below `tests`.
+    /// Adds the checks for a changed file under `tests`.
     fn test(&mut self, path: &[&str]) {
         match path {
             ["browser", .., name] => match name.strip_suffix(".test.mjs") {
@@ -367,10 +370,11 @@ impl<'a> Plan<'a> {
         }
     }
 
-    /// A changed source of the page: the basic browser tests, and those about a word in its path.
+    /// Adds the checks for a changed UI source file: the basic browser tests, plus those that match a word in
+    /// its path.
     fn page_source(&mut self, file: &str) {
         self.page_basics();
-        // This folder holds most of the page, so its name is no topic.
+        // Most of the page is in this folder, so its name says nothing about the topic.
         let words = file.trim_start_matches("src/web/session/").split(['/', '.', '_']);
         let names = words.map(|word| TOPICS.iter().find(|(topic, _)| *topic == word).map_or(word, |it| it.1));
         for name in BTreeSet::from_iter(names) {
@@ -380,13 +384,13 @@ impl<'a> Plan<'a> {
         }
     }
 
-    /// Both forms of the page work: the Lab, and the opening lesson.
+    /// Adds the basic browser tests, which cover the Lab and the opening lesson.
     fn page_basics(&mut self) {
         self.browser_file("page");
         self.lesson(OPENING_LESSON.trim_start_matches("lessons/"));
     }
 
-    /// The downloads of a release, and those that the page makes.
+    /// Adds the browser tests for release downloads and for packages created in the page.
     fn downloads(&mut self) {
         ["maker", "single", "zips"].into_iter().for_each(|name| self.browser_file(name));
     }
@@ -407,7 +411,8 @@ impl<'a> Plan<'a> {
         self.binaries.insert(name.to_owned(), Modules::All);
     }
 
-    /// Some modules of a test binary. A name without tests of its own, such as a shared helper, selects all modules.
+    /// Adds the given modules of a test binary. A module without tests, such as a shared helper, selects the
+    /// whole binary.
     fn modules(&mut self, binary: &str, modules: &[&str]) {
         let known = self.workspace.binaries.get(binary);
         if !modules.iter().all(|module| known.is_some_and(|known| known.contains(*module))) {
