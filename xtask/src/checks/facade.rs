@@ -140,7 +140,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn added_and_removed_paths_are_named_with_the_way_out() {
+    fn added_and_removed_paths_are_reported_with_advice() {
         assert!(differences("a\r\nb\r\n", "a\nb\n").is_empty());
         let [added, gone] = differences("a\nb\n", "a\na::c\n").try_into().expect("two messages");
         assert!(added.ends_with(&format!("{ADDED}\n    lightcone::a::c")), "{added}");

@@ -248,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn ci_has_every_browser_test_and_leaves_only_cargo_test_of_the_quick_parts() {
+    fn test_and_ci_select_the_expected_parts() {
         assert_eq!(chosen(&[]), Ok((Share::Quick, "xtask, cargo-test, wasm, screens, lessons".to_owned())));
         assert_eq!(
             names(Selection::CI.parts()),
@@ -258,7 +258,7 @@ mod tests {
     }
 
     #[test]
-    fn the_script_of_ci_runs_each_of_its_parts_once() {
+    fn ci_script_runs_each_ci_part_once() {
         let script = std::fs::read_to_string(crate::shell::root().join(".ci/run")).expect("the script");
         let calls = script.lines().filter_map(|line| line.strip_prefix("step cargo xtask ci"));
         let parts = calls.flat_map(|options| {
@@ -271,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn every_part_and_group_runs_alone_in_both_sizes() {
+    fn only_option_selects_any_part_or_group() {
         let parts = PARTS.iter().map(|part| (part.name, part.name.to_owned()));
         for (name, parts) in parts.chain(GROUPS.map(|(name, parts)| (name, parts.join(", ")))) {
             assert_eq!(chosen(&["--only", name]), Ok((Share::Whole(Size::Small), parts.clone())));
@@ -281,7 +281,7 @@ mod tests {
     }
 
     #[test]
-    fn every_released_name_of_a_part_is_still_taken() {
+    fn released_part_names_are_still_accepted() {
         let released = "format javascript workflows clippy benches docs native facade wasm trunk outside browser panels \
                         webkit archive install";
         for name in released.split(' ') {
@@ -298,7 +298,7 @@ mod tests {
     }
 
     #[test]
-    fn the_manual_gives_each_part_its_command() {
+    fn contributing_guide_lists_each_part_with_its_command() {
         let manual = std::fs::read_to_string(crate::shell::root().join("docs/contributing.md"));
         let manual = manual.expect("the manual");
         for Part { name, tier, .. } in PARTS {

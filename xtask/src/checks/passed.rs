@@ -67,7 +67,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_pass_holds_only_for_the_same_files_and_output() {
+    fn recorded_pass_is_invalidated_by_changed_files_or_output() {
         let scratch = shell::Scratch::new("passed").unwrap();
         let (root, page) = (&scratch.0, scratch.0.join("target/page"));
         let write = |name: &str, text: &str| fs::write(root.join(name), text).unwrap();
