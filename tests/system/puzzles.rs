@@ -1,4 +1,5 @@
-//! Boards and puzzles: the search against the engine, the laws of the built-in puzzles, and the linter's refusals.
+//! Tests of boards and puzzles: the solver agrees with the engine, the built-in puzzles meet their design
+//! rules, and the linter rejects invalid puzzles.
 
 use std::sync::Arc;
 
@@ -16,7 +17,8 @@ use lightcone_course::puzzle::{self, Examined};
 
 const GROUPS: [&str; 5] = ["messages", "data", "leaders", "agreement", "finale"];
 
-/// It has a disk, a timer, equal messages, one to oneself, and a failure for each of `always`, a crash, `at_end` and a handler.
+/// A program that exercises the solver's edge cases: disk state, a timer, identical messages and a message to
+/// the sender itself. It can fail in four ways: in `always`, after a crash, in `at_end` and in a handler.
 const AWKWARD: &str = "// nodes: A, B, C
 #[derive(Clone, Copy)]
 enum Message { Add(u8), Own }
@@ -65,7 +67,8 @@ fn group(name: &str) -> Vec<(String, PuzzleSpec)> {
     lesson.ids.all().iter().cloned().zip(specs).collect()
 }
 
-/// Plays at random on the engine, and after each move compares the search's position with it. Returns the broken claims.
+/// Plays `games` random games on the engine, and asserts after each move that the solver reports the same
+/// failure status and available moves. Returns the ids of the claims that the games violated.
 fn agree(start: &Board, games: usize) -> Vec<&'static str> {
     let solver = Solver::new(start).expect("a plain program");
     let cause = Cause { from: NodeId(0), to: NodeId(0), nth: 0, copy: 0, hop: 0 };
@@ -105,7 +108,8 @@ fn the_search_and_the_engine_agree_on_random_games() {
     }
 }
 
-/// The fewest further moves that break a program, by trying every sequence on the engine.
+/// Returns the minimum number of further moves that make the program fail, found by trying every sequence on
+/// the engine. Returns `None` if no sequence of up to `most` moves does.
 fn fewest(board: &Board, most: usize) -> Option<usize> {
     if board.harm().is_some() {
         return Some(0);
@@ -205,12 +209,12 @@ fn the_built_in_puzzles_need_a_plan() {
                     "{id}: move {place}"
                 );
             }
-            // A link to the game opens on the same harm.
+            // A link to the won game reproduces the same failing run.
             let link = Link { spec: won.run(), ..Model::new(&sandbox::SCENE).link() }.write();
             let mut engine = Link::parse(&link).expect(&id).spec.start();
             while engine.step().is_ok() {}
             assert_eq!(engine.trace().hash(), won.engine().trace().hash(), "{id}");
-            // On the program itself, the replay of an order is that order.
+            // Replaying the winning moves on the unchanged program gives the same moves.
             let (replay, fits) = puzzle::replayed(&won, &given.start);
             assert_eq!((replay.moves(), fits), (won.moves(), true), "{id}");
             for cure in 0..spec.cures.len() {
@@ -237,7 +241,7 @@ fn the_last_puzzle_needs_a_loss_a_copy_and_a_restart() {
 fn the_linter_checks_what_a_puzzle_claims() {
     let text = std::fs::read_to_string("examples/puzzle.md").expect("the example");
     assert_eq!(lesson_file::lint("p.md", &text).problems, []);
-    // What is replaced, by what, words of the line that is blamed, and words of the report.
+    // Each case is (text to replace, replacement, part of the reported line, part of the error message).
     let cases = [
         ("par: 2", "par: 3", "par: 3", "write `par: 2`"),
         ("par: 2\n", "", "```puzzle", "write `par: 2`"),
@@ -271,7 +275,8 @@ fn the_linter_checks_what_a_puzzle_claims() {
     }
 }
 
-/// The Lab, opened from a puzzle that the shortest order has won.
+/// Wins a puzzle with the shortest move sequence and opens that run in the Lab. Returns the game and the
+/// Lab's model.
 fn lab_after_win(spec: PuzzleSpec) -> (Game, Model) {
     let won = Examined::of(spec.board(None)).expect("a search").shortest().expect("a win");
     let mut game = Game::new(&Arc::new(spec));

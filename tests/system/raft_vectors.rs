@@ -1,6 +1,7 @@
-//! Raft's servers against numbers from elsewhere: the paper's Figures 7 and 8, and the tests of etcd's Raft library.
+//! Tests the Raft servers against external test vectors: Figures 7 and 8 of the Raft paper, and the tests of
+//! etcd's Raft library.
 //!
-//! A log is written as its terms: `"114"` has three entries, of the terms 1, 1 and 4.
+//! A log is written as the terms of its entries: `"114"` has three entries, with terms 1, 1 and 4.
 
 mod cluster;
 mod etcd;
@@ -9,7 +10,7 @@ use lightcone::programs::raft::{Bug, Config, Message, Role};
 
 use self::cluster::{Cluster, append};
 
-/// The leader of Figure 7, and the followers (a) to (f).
+/// The logs in Figure 7 of the Raft paper: the leader's, then those of followers (a) to (f).
 const FIGURE_7: [&str; 7] =
     ["1114455666", "111445566", "1114", "11144556666", "111445566677", "1114444", "11122233333"];
 
@@ -63,22 +64,23 @@ fn without_the_leader_of_figure_7_only_a_c_and_d_can_win() {
     assert_eq!((1..7).map(wins).collect::<Vec<_>>(), [true, false, true, true, false, false]);
 }
 
-/// Figure 8 up to (c), with S1 to S5 at the places 0 to 4: S1 leads term 4, and three servers hold its entry of term 2.
+/// Builds the cluster in state (c) of the Raft paper's Figure 8: S1 is the leader of term 4, and three
+/// servers hold its entry from term 2. Servers S1 to S5 have indices 0 to 4.
 fn figure_8(bug: Option<Bug>) -> Cluster {
     let mut config = Config::new(5);
     config.bug = bug;
     let mut cluster = Cluster::new(config, 1, &["1"; 5]);
-    // (a)
+    // (a) S1 leads term 2 and replicates an entry to S2 only.
     cluster.elect(0, &[1, 2, 3, 4]);
     cluster.write(0);
     cluster.settle(&[0, 1]);
-    // (b)
+    // (b) S1 crashes. S5 wins term 3 and appends an entry that it does not replicate.
     cluster.restart(0);
     cluster.elect(4, &[2, 3]);
     cluster.write(4);
     cluster.settle(&[]);
     assert_eq!(cluster.logs(), ["12", "12", "1", "1", "13"]);
-    // (c). S3 has voted in term 3, so it takes a second election.
+    // (c) S5 crashes. S3 has already voted in term 3, so S1 needs two elections to win.
     cluster.restart(4);
     cluster.elect(0, &[1, 2]);
     cluster.elect(0, &[1, 2]);
@@ -88,7 +90,7 @@ fn figure_8(bug: Option<Bug>) -> Cluster {
     cluster
 }
 
-/// S1 crashes, and S5 stands in the terms 4 and 5.
+/// Crashes and restarts server S1, then has S5 run for election in terms 4 and 5.
 fn replace_s1(cluster: &mut Cluster) {
     cluster.restart(0);
     cluster.elect(4, &[1, 2, 3]);

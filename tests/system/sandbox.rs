@@ -1,4 +1,5 @@
-//! A learner's text as a program of the simulator: its events, cards, claims, links, sessions and search.
+//! Tests of a learner's program running in the simulator: its events, node cards, claims, links, saved
+//! sessions and the counterexample search.
 
 mod bounds;
 mod culprit;
@@ -24,7 +25,8 @@ use programs::{COUNTER, LOCK, PAXOS, SHIPPED, TOUR, finish};
 use serde_json::json;
 use texts::{spec, stormy};
 
-/// What `always`, `at-end` and `handlers` say: `+` holds, `-` is broken, `?` is not decided.
+/// Returns the verdicts of the claims `always`, `at-end` and `handlers`, one character each: `+` for holds,
+/// `-` for violated and `?` for undecided.
 fn verdicts(run: &RunSpec, engine: &Engine) -> String {
     let sign = |verdict| match verdict {
         Verdict::Holds => '+',
@@ -180,7 +182,7 @@ fn links_sessions_and_json_hold_the_text() {
 fn the_search_finds_small_runs_that_replay() {
     let no_promise = PAXOS.replace("if b >= self.disk.promised", "");
     let forgetful = PAXOS.replace("self.heard.values().flatten().max().map_or(net.me, |it| it.1)", "net.me");
-    // The most faults that the result may need.
+    // Each case is (program, expected failure message, maximum number of faults in the counterexample).
     let cases = [
         (sandbox::DEFAULT, "added twice", 1),
         (LOCK, "2 nodes hold the lock", 1),
@@ -208,7 +210,7 @@ fn the_search_finds_small_runs_that_replay() {
 
 #[test]
 fn the_search_breaks_only_what_the_header_allows() {
-    // Without retries, only a copy made by the network adds twice.
+    // Without retries, only a message that the network duplicates can be added twice.
     let start = |faults: &str| {
         let run =
             spec(&sandbox::DEFAULT.replace("loss, delay", faults).replace("net.timer(\"retry\", 300);", ""));

@@ -1,4 +1,5 @@
-//! Raft servers without network or time: a test fires their timers and chooses which messages arrive.
+//! A cluster of Raft servers with no simulated network or time. The test fires their timers and chooses which
+//! messages arrive.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -12,7 +13,8 @@ fn entries(terms: &str) -> Vec<Entry> {
     terms.chars().map(|term| Entry::write(term.to_digit(10).expect("a term"), 1)).collect()
 }
 
-/// An `AppendEntries` that follows the entry with this index and term.
+/// Builds an `AppendEntries` message whose entries follow the one with `prev_index` and `prev_term`. Each
+/// digit of `new` is the term of one new entry.
 pub fn append(term: u32, (prev_index, prev_term): (u32, u32), new: &str, commit_index: u32) -> Message {
     Message::AppendEntries { term, prev_index, prev_term, entries: entries(new), commit_index, round: 0 }
 }
@@ -29,7 +31,7 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// Followers in this term, with these logs.
+    /// Creates a cluster of followers in `term`, one for each log in `logs`.
     pub fn new(config: Config, term: u32, logs: &[&str]) -> Self {
         let logs: Vec<Vec<Entry>> = logs.iter().map(|log| entries(log)).collect();
         let mut setup = RunSpec::of(scenes::OPENING).setup();
@@ -52,12 +54,12 @@ impl Cluster {
         (0..self.nodes.len()).map(log).collect()
     }
 
-    /// All that a server has sent, in order.
+    /// Returns all messages that server `node` has sent, in order.
     pub fn sent_by(&self, node: usize) -> Vec<Message> {
         self.sent.iter().filter(|sent| sent.from.index() == node).map(decoded).collect()
     }
 
-    /// Fires a server's timer: a leader's heartbeat, or another's election timeout.
+    /// Fires a server's timer: the heartbeat timer if it is a leader, otherwise the election timer.
     pub fn fire(&mut self, node: usize) {
         assert_eq!(self.nodes[node].timers().len(), 1);
         self.take(self.nodes[node].timer(0));
@@ -71,7 +73,7 @@ impl Cluster {
         self.take(self.nodes[node].crash().restart(&self.setup));
     }
 
-    /// Hands a server a message that the test has made up.
+    /// Delivers a message constructed by the test to server `to`, as if `from` had sent it.
     pub fn receive(&mut self, from: u16, to: u16, message: &Message) {
         let mut payload = Vec::new();
         Codec::Compact.encode(message, &mut payload);
@@ -83,7 +85,8 @@ impl Cluster {
         });
     }
 
-    /// An election in which only these voters are reached. The winner's first `AppendEntries` stay in flight.
+    /// Runs an election in which `candidate` reaches only `voters`. The winner's first `AppendEntries`
+    /// messages stay in flight.
     pub fn elect(&mut self, candidate: usize, voters: &[usize]) {
         self.fire(candidate);
         let mut kept = VecDeque::new();
@@ -97,7 +100,8 @@ impl Cluster {
         self.in_flight = kept;
     }
 
-    /// Delivers the messages among these servers until none is left, and loses all others.
+    /// Delivers messages between the servers in `group` until none is in flight, and drops all other
+    /// messages.
     pub fn settle(&mut self, group: &[usize]) {
         while let Some(sent) = self.in_flight.pop_front() {
             if group.contains(&sent.from.index()) && group.contains(&sent.to.index()) {

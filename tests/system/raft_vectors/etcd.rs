@@ -1,4 +1,5 @@
-//! The numbers and outcomes of the tests of <https://github.com/etcd-io/raft> (Apache-2.0), each under its name there.
+//! Inputs and expected results from the tests of <https://github.com/etcd-io/raft> (Apache-2.0). Each test's
+//! comment names the original.
 
 use lightcone::programs::raft::{Config, Message, Role};
 
@@ -6,12 +7,12 @@ use super::cluster::{Cluster, append};
 
 const ALL: &[usize] = &[0, 1, 2];
 
-/// Three followers of term 2 with this log.
+/// Creates three followers in term 2, each with the given log.
 fn followers(log: &str) -> Cluster {
     Cluster::new(Config::new(3), 2, &[log; 3])
 }
 
-/// `TestVoter`, whose tenth row repeats the third.
+/// Uses the cases of etcd's `TestVoter`, except its tenth row, which repeats the third.
 #[test]
 fn a_voter_compares_last_terms_and_then_lengths() {
     let rows = [
@@ -36,7 +37,7 @@ fn a_voter_compares_last_terms_and_then_lengths() {
     }
 }
 
-/// `TestFollowerAppendEntries`.
+/// Uses the cases of etcd's `TestFollowerAppendEntries`.
 #[test]
 fn a_follower_deletes_only_entries_that_conflict() {
     let rows = [((2, 2), "3", "123"), ((1, 1), "34", "134"), ((0, 0), "1", "12"), ((0, 0), "3", "3")];
@@ -49,10 +50,11 @@ fn a_follower_deletes_only_entries_that_conflict() {
     }
 }
 
-/// `TestHandleMsgApp`.
+/// Uses the cases of etcd's `TestHandleMsgApp`.
 #[test]
 fn a_follower_checks_appends_and_commits() {
-    // The request's previous entry, new entries and commit index; then the log's length, its commit index and the answer.
+    // Each row has the request's previous entry, new entries and commit index, followed by the expected (log
+    // length, commit index, success flag of the reply).
     let rows = [
         ((2, 3), "", 3, (2, 0, false)),
         ((3, 3), "", 3, (2, 0, false)),
@@ -77,7 +79,8 @@ fn a_follower_checks_appends_and_commits() {
     }
 }
 
-/// The commit index of a new leader of this term, once its followers have acknowledged these indexes.
+/// Elects a leader for `term` and returns its commit index after each follower has acknowledged the
+/// corresponding index in `acknowledged`.
 fn committed(log: &str, term: u32, acknowledged: &[u32]) -> u32 {
     let servers = acknowledged.len() + 1;
     let mut cluster = Cluster::new(Config::new(servers), term - 1, &vec![log; servers]);
@@ -89,7 +92,7 @@ fn committed(log: &str, term: u32, acknowledged: &[u32]) -> u32 {
     cluster.server(0).commit_index()
 }
 
-/// `TestCommit`, without its four clusters of one server.
+/// Uses the cases of etcd's `TestCommit`, except its four single-server clusters.
 #[test]
 fn a_leader_commits_what_a_majority_holds() {
     let rows: [(&[u32], &str, u32, u32); 10] = [
@@ -109,13 +112,13 @@ fn a_leader_commits_what_a_majority_holds() {
     }
 }
 
-/// `TestLeaderOnlyCommitsLogFromCurrentTerm`.
+/// Uses the cases of etcd's `TestLeaderOnlyCommitsLogFromCurrentTerm`.
 #[test]
 fn a_leader_counts_only_entries_of_its_own_term() {
     assert_eq!([1, 2, 3].map(|index| committed("123", 3, &[index])), [0, 0, 3]);
 }
 
-/// Three servers, of which the first leads term 1 and is heard by the others.
+/// Creates three servers. Server 0 is the leader of term 1, and the others have just heard from it.
 fn led(pre_vote: bool, check_quorum: bool) -> Cluster {
     let mut config = Config::new(3);
     (config.pre_vote, config.check_quorum, config.no_op) = (pre_vote, check_quorum, true);
@@ -126,13 +129,14 @@ fn led(pre_vote: bool, check_quorum: bool) -> Cluster {
     cluster
 }
 
-/// The first leader, and all terms.
+/// Returns the index of the first server that is a leader, if any, and the term of each server.
 fn state(cluster: &Cluster) -> (Option<usize>, [u32; 3]) {
     let leader = (0..3).find(|node| cluster.server(*node).role() == Role::Leader);
     (leader, [0, 1, 2].map(|node| cluster.server(node).term()))
 }
 
-/// `testdata/prevote.txt`. etcd's voters ignore a recent leader unless check-quorum is on; here a restart makes them forget it.
+/// Follows etcd's `testdata/prevote.txt`. etcd's voters disregard a recently heard leader unless check-quorum
+/// is on, so this test restarts the servers to make them forget the leader.
 #[test]
 fn a_pre_vote_fails_with_a_log_that_is_behind_and_raises_no_term() {
     let mut cluster = led(true, false);
@@ -145,22 +149,22 @@ fn a_pre_vote_fails_with_a_log_that_is_behind_and_raises_no_term() {
     assert_eq!(state(&cluster), (Some(1), [2, 2, 2]));
 }
 
-/// `testdata/prevote_checkquorum.txt`.
+/// Follows etcd's `testdata/prevote_checkquorum.txt`.
 #[test]
 fn a_pre_vote_fails_while_a_majority_hears_the_leader() {
     let mut cluster = led(true, true);
     cluster.elect(1, ALL);
     assert_eq!(state(&cluster), (Some(0), [1, 1, 1]));
-    // The second server has timed out, so it supports the third.
+    // Server 1 has timed out, so it grants its pre-vote to server 2.
     cluster.elect(2, ALL);
     cluster.settle(ALL);
     assert_eq!(state(&cluster), (Some(2), [2, 2, 2]));
 }
 
-/// `testdata/checkquorum.txt`, from where the leader hears nobody.
+/// Follows etcd's `testdata/checkquorum.txt`, from the point where the leader stops receiving replies.
 #[test]
 fn with_check_quorum_a_leader_steps_down_after_two_timeouts_without_an_answer() {
-    // An election timeout has three heartbeats.
+    // An election timeout lasts three heartbeat intervals.
     let after = |check_quorum, heartbeats, group: &[usize]| {
         let mut cluster = led(false, check_quorum);
         for _ in 0..heartbeats {

@@ -1,4 +1,5 @@
-//! Programs that would not end, or would fill the memory, stop with a sentence and a line; so do bad texts.
+//! Tests that programs which are invalid, never terminate or would exhaust memory stop with an error message
+//! and a line number.
 
 use lightcone::base::Seed;
 use lightcone::scenes::{RunSpec, sandbox};
@@ -6,7 +7,8 @@ use lightcone::sim::{Ended, Settings};
 
 use super::{COUNTER, PAXOS, finish, spec, verdicts};
 
-/// A text whose `start` is line 6, `timer` line 7, `message` line 8, and the rest line 10.
+/// Builds a program from handler bodies. `start` is on line 6, `timer` on line 7, `message` on line 8, and
+/// the extra items in `rest` on line 10.
 fn text(start: &str, timer: &str, message: &str, rest: &str) -> String {
     format!(
         "// ends: 60 s

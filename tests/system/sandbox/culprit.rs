@@ -1,4 +1,5 @@
-//! Where a failure is marked: at the node that a failed `at_end` is about, or on every lane, and in words once.
+//! Tests where a failed `at_end` check is marked: at the offending node, or otherwise on every lane. The
+//! failure message appears only once.
 
 use lightcone::app::{LessonMsg, Model, Msg, View, figure, screen};
 use lightcone::diagram::Theme;
@@ -6,7 +7,8 @@ use lightcone::scenes::sandbox;
 
 use super::{finish, spec};
 
-/// Four nodes with skewed clocks, of which N2 ends with another value.
+/// Builds a program whose `at_end` function contains `check`. It has four nodes with skewed clocks, and N2
+/// ends with a different value from the others.
 fn text(check: &str) -> String {
     format!(
         "// nodes: 4
@@ -45,7 +47,7 @@ fn a_failed_at_end_is_recorded_at_the_node_that_it_is_about_and_keeps_its_hash()
         let engine = finish(&spec(&text(check)));
         let (trace, (event, _)) = (engine.trace(), engine.halt().expect(check));
         assert_eq!((!trace.is_of_all_nodes(event)).then(|| trace.node(event).0), culprit, "{check}");
-        // The hash that the release gives, which records every such failure at the first node.
+        // The hash must match the released version, which records every `at_end` failure at the first node.
         assert_eq!(trace.hash().short(), "b6ef7b76", "{check}");
     }
 }

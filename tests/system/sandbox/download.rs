@@ -1,11 +1,13 @@
-//! Texts as `rustc` gets them: the download, and protocols in ordinary Rust, written without regard to the subset.
+//! Compiles sandbox programs with `rustc`: the downloadable file, and protocols written in ordinary Rust
+//! without regard to the interpreter's subset.
 
 use lightcone::scenes::sandbox;
 
 use super::programs::{folder, rustc};
 use super::{finish, spec};
 
-/// The first line of each says what a search is expected to find.
+/// Space-separated names of the programs in `tests/system/sandbox/drafts`. The first line of each file states
+/// what a search is expected to find.
 const DRAFTS: &str = "backup broadcast closure election kafka mutex outbox paxos pending pncounter redlock snapshot tree twophase";
 
 #[test]

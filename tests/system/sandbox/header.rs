@@ -1,4 +1,5 @@
-//! Which comments set up a run, and which get a warning.
+//! Tests which comments in a sandbox program count as header directives that configure the run, and which
+//! produce a warning.
 
 use lightcone::scenes::lesson::keeps_checks;
 use lightcone::scenes::sandbox::{self, Review};
@@ -14,7 +15,8 @@ impl Node {
 fn always(nodes: &[Node]) { assert!(nodes[0].count == 0); }
 ";
 
-/// The number of nodes, the run's length in ms, and the lines with a warning.
+/// Checks a program and returns its node count, its run length in milliseconds, and the line numbers of its
+/// warnings.
 fn read(text: &str) -> (usize, u64, Vec<u32>) {
     assert_eq!(sandbox::check(text), Ok(()), "{text}");
     let (run, line) = (spec(text), |it: &lightcone_exercises::Mistake| it.line);

@@ -1,4 +1,5 @@
-//! Text, floats and the other types of the library in a node and its messages, and a text of the greatest length.
+//! Tests strings, floats and other standard library types in node state and messages, and a program of the
+//! maximum length.
 
 use lightcone::app::{FORMAT, Link, Model, Msg, figure, restore, save};
 use lightcone::base::NodeId;
@@ -26,7 +27,7 @@ fn the_types_of_the_library_are_stored_sent_and_shown() {
         (engine.memory(NodeId(0)).expect("it is up"), json!({"secs": 0, "nanos": 250_000_000}));
     assert_eq!((&memory["share"], &memory["period"]), (&json!(1.0 / 3.0), &period));
     assert_eq!(memory["heard"], json!({"n1": 1860, "n2": 1860}));
-    // Its own order is the opposite of the derived one.
+    // The element type's custom ordering is the reverse of the derived one.
     assert_eq!((&memory["ranked"][0]["peer"], &memory["ranked"][1]["peer"]), (&json!(2), &json!(1)));
     let beat = engine.trace().message_ids().next().expect("a message");
     let payload = engine.trace().payload(beat);
@@ -44,7 +45,7 @@ fn a_refusal_names_all_that_the_text_lacks() {
 
 #[test]
 fn a_link_and_a_session_hold_a_text_of_the_greatest_length() {
-    // Letters that hardly compress.
+    // Pseudo-random characters, which barely compress.
     let noise = std::iter::successors(Some(1_u64), |it| {
         Some(it.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1))
     });

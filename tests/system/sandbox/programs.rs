@@ -1,4 +1,4 @@
-//! The programs that the sandbox's tests run, and the means to run and to compile them.
+//! Programs for the sandbox tests, and helpers that run and compile them.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -13,7 +13,7 @@ pub const PAXOS: &str = include_str!("paxos.txt");
 pub const COUNTER: &str = include_str!("counter.txt");
 pub const LOCK: &str = include_str!("../../../examples/lock.txt");
 
-/// Uses every part of `Net` and of the header.
+/// A program that exercises the `Net` API and the header directives.
 pub const TOUR: &str = r#"// nodes: Client, Store
 // delay: 10 ms
 // delay: Store to Client 30 ms
@@ -54,7 +54,7 @@ fn always(nodes: &[Node], skews: &[i64]) {
 }
 "#;
 
-/// Every program that the project ships, and those of these tests, each with a name.
+/// Every program that the project ships, plus those of the sandbox tests, as (name, source code) pairs.
 pub static SHIPPED: LazyLock<Vec<(String, String)>> = LazyLock::new(|| {
     let tour = TOUR.replace("\\x1b", "");
     let own = [
@@ -73,7 +73,7 @@ pub static SHIPPED: LazyLock<Vec<(String, String)>> = LazyLock::new(|| {
     all
 });
 
-/// A program with a publicly known bug, or its fix.
+/// Reads a test program that reproduces a publicly known bug, or its fixed version.
 pub fn known(name: &str) -> String {
     std::fs::read_to_string(format!("tests/system/sandbox/bugs/{name}.txt")).expect("a program")
 }

@@ -1,4 +1,5 @@
-//! The search under storms: its command, planned faults, and what `crash-stop` means.
+//! Tests of the random-fault (storm) search: the `search` command, planned faults, and the semantics of
+//! `crash-stop`.
 //!
 //! The searches for publicly known bugs are in `tests/sweeps/sandbox`.
 

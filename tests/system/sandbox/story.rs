@@ -1,4 +1,5 @@
-//! The story of a failing run: what it picks, that each claim is true of the run, and how the page shows it.
+//! Tests of the story, which explains a failing run in sentences: which events it selects, that every
+//! statement is true of the run, and how the page shows it.
 
 use std::collections::BTreeSet;
 
@@ -14,7 +15,8 @@ use serde_json::Value;
 use super::texts::{spec, stormy};
 use super::{COUNTER, LOCK, PAXOS, finish, search};
 
-/// A lease by the wall clock, amid heartbeats and a field that nothing reads. Ada asks at 100 ms, and Bo at 400 ms.
+/// A lock service whose leases expire by the wall clock. Ada requests the lock at 100 ms and Bo at 400 ms.
+/// The heartbeats and the unread `beats` field are irrelevant noise.
 const LEASE: &str = r#"// nodes: Lock, Ada, Bo
 // delay: 10 ms
 // ends: 1 s
@@ -50,7 +52,7 @@ fn always(nodes: &[Node]) {
 
 const LOCK_NODE: NodeId = NodeId(0);
 
-/// The run of a text to its end, with each act at its millisecond.
+/// Runs the program `text` to its end, applying each act at its given time in milliseconds.
 fn acted(text: &str, acts: &[(u64, Act)]) -> Engine {
     let mut engine = spec(text).start();
     for (ms, act) in acts {
@@ -91,14 +93,14 @@ fn a_clock_s_jump_is_told_with_the_handler_that_it_misleads() {
             "The run stops at line 30: both hold the lock.",
         ]
     );
-    // The whole story adds the two requests, and nothing of the heartbeats.
+    // The full story adds the two requests, but does not mention the heartbeats.
     assert_eq!(story.sentences.len(), 8, "{story:#?}");
     assert!(story.sentences.iter().all(|it| !it.text.to_lowercase().contains("beat")), "{story:#?}");
 }
 
 #[test]
 fn a_jump_is_not_blamed_for_a_time_that_was_stored_after_it() {
-    // Ada's lease is taken after the jump, and has run out by any clock when Bo asks.
+    // Ada acquires her lease after the jump, and it has expired by any clock when Bo requests the lock.
     let text = LEASE.replace("net.wall / 1000 * 1000 + 2000", "net.wall + 200");
     let engine = acted(&text, &[(50, Act::SetClock(LOCK_NODE, WallReading(350_000_000)))]);
     let told = short(&sandbox::story(&engine, None)).join(" ");
@@ -244,7 +246,7 @@ fn the_last_sentence_has_the_learner_s_words_and_only_short_values() {
     );
 }
 
-/// The numbers and truth values in a text, sorted.
+/// Returns the numbers and booleans that occur in `text`, sorted as strings.
 fn atoms(text: &str) -> Vec<&str> {
     let words = text.split(|it: char| !it.is_alphanumeric() && it != '_');
     let mut all: Vec<&str> =
@@ -253,8 +255,8 @@ fn atoms(text: &str) -> Vec<&str> {
     all
 }
 
-/// Compares a handler's sentence with the message and the node's memory, as the engine gives them in JSON. Returns how many
-/// changes it has compared.
+/// Checks a story sentence about a handler call against the engine's JSON for the received message and the
+/// node's state. Returns the number of field changes checked.
 fn compare_with_memory(run: &RunSpec, ended: &Engine, sentence: &Sentence) -> usize {
     let (trace, Sentence { event, text, .. }) = (ended.trace(), sentence);
     let node = trace.node(*event);
@@ -274,7 +276,8 @@ fn compare_with_memory(run: &RunSpec, ended: &Engine, sentence: &Sentence) -> us
         assert!(quote.contains('…') || atoms(quote) == atoms(&fields.expect("JSON").to_string()), "{text}");
         assert!(rest.contains(trace.shown_name(trace.sender(message))), "{text}");
     }
-    // A crash is no turn of its own, so the engine may show no memory between it and this handler.
+    // A crash does not take a turn of its own, so the engine may not expose the state between a crash and
+    // this handler.
     let mut earlier = run.start();
     while earlier.turns() + 1 < trace.turn_of(*event) && earlier.step().is_ok() {}
     let mut unseen = trace.events_from(earlier.trace().len()).take_while(|it| *it <= last);

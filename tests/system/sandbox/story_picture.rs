@@ -1,4 +1,4 @@
-//! The picture of a story: its labels, and the rows of its cards.
+//! Tests the diagram that accompanies a failing run's story: its labels and the rows of its node cards.
 
 use lightcone::app::picture::PictureCache;
 use lightcone::app::{LessonMsg, Model, Msg, debugger};
@@ -7,7 +7,8 @@ use lightcone::scenes::sandbox;
 
 use super::{search, spec};
 
-/// The stage in windows that are 1440 and 390 px wide, and whether time runs down.
+/// Diagram layouts for windows 1440 px and 390 px wide, as ((width, height), whether the time axis is
+/// vertical).
 const STAGES: [((f64, f64), bool); 2] = [((810.0, 610.0), false), ((378.0, 500.0), true)];
 
 fn found(text: &str) -> Model {
@@ -51,7 +52,7 @@ fn under_the_debugger_no_change_passes_for_that_of_its_event() {
     let (late, sum) = ("is_late false → true", "sum 0 → 1");
     let both = format!("{late}, {sum}");
     assert_eq!(changes(&model), [&*both, &both]);
-    // The two starts, and then `Add`, `Look` and `Check`.
+    // Turns 0 and 1 start the two nodes. Turns 2 to 4 deliver `Add`, `Look` and `Check`.
     for (turn, expected) in [(2, [sum, sum]), (3, ["looks 0 → 1, sum 0 → 1", ""]), (4, [&both, late])] {
         debugger::go_to(&mut model, turn);
         assert_eq!(changes(&model), expected, "turn {turn}");

@@ -1,4 +1,5 @@
-//! The run with faults that is shown after a search without a find, and after a passed submission.
+//! Tests the sample run with faults that the page shows after a search finds no counterexample or a
+//! submission passes.
 
 use lightcone::app::submission::{self, Standing};
 use lightcone::app::{LessonMsg, Model, Msg, restore, save, screen, survived};
@@ -19,7 +20,7 @@ fn typed(text: &str) -> Model {
     model
 }
 
-/// The caption's number of crashes is that of the trace's events.
+/// Asserts that the caption reports as many crashes as the trace contains.
 fn assert_counts_crashes(model: &Model) {
     let (trace, caption) = (model.trace(), screen::caption(model));
     let words = match trace.events().filter(|&event| trace.kind(event) == EventKind::Crash).count() {
@@ -45,7 +46,7 @@ fn a_search_shows_one_of_its_runs_and_keeps_the_learner_s_run_and_the_next_searc
     };
     let (own, before) = (model.spec(), state(&model));
     assert!(!own.tape.actions().is_empty());
-    // The second time stands for a longer search.
+    // The second iteration simulates a longer search.
     for tried in [20, 40] {
         survived::show(&mut model, &own, tried);
         let attempts = Attempts::new(&own);

@@ -1,10 +1,11 @@
-//! The programs of a lesson and their runs under faults, for the tests that compare platforms.
+//! Extracts the programs of lessons and builds runs of them with faults, for the tests that compare
+//! platforms.
 
 use lightcone::app::lesson_file;
 use lightcone::scenes::{RunSpec, sandbox};
 use lightcone::sim::Settings;
 
-/// Each different text that a lesson runs: as it starts, changed and mended.
+/// Returns each distinct program that a lesson runs: the initial, modified and fixed versions.
 pub fn of_lesson(markdown: &str) -> Vec<String> {
     let staged = lesson_file::read("lesson.md", markdown).unwrap_or_else(|bad| panic!("{bad}"));
     let moments = staged.lesson.steps.iter().filter_map(|step| step.moment.as_ref());
@@ -19,9 +20,10 @@ pub fn of_lesson(markdown: &str) -> Vec<String> {
     texts
 }
 
-/// The path and the text of each lesson of the course and the examples that runs a program. A puzzle's is played on a board.
+/// Returns the path and Markdown of each course or example lesson that runs a program. Puzzles are excluded,
+/// because their programs are played move by move.
 ///
-/// The editions are those whose programs are examples in the sandbox.
+/// Also includes the lessons of earlier editions whose programs the sandbox offers as examples.
 #[cfg(not(target_arch = "wasm32"))]
 pub fn lessons() -> Vec<(String, String)> {
     let has_runs = |text: &str| text.contains("```program") && text.contains("```run");
@@ -41,12 +43,12 @@ pub fn lessons() -> Vec<(String, String)> {
     lessons
 }
 
-/// The sandbox's own run of a text.
+/// Returns the sandbox's default run of the program `text`.
 pub fn spec(text: &str) -> RunSpec {
     RunSpec::of(&sandbox::SCENE).with_program(text).expect("its header makes sense")
 }
 
-/// A run with lost, doubled and late messages, and crashes.
+/// Returns a run of the program `text` with crashes and with lost, duplicated and delayed messages.
 pub fn stormy(text: &str) -> RunSpec {
     let mut run = spec(text);
     let assume = ["reliable", "crashes"].map(|fault| (fault.to_owned(), false)).into();
