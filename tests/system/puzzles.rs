@@ -148,7 +148,7 @@ fn the_search_finds_the_shortest_win_from_any_position() {
 }
 
 #[test]
-fn a_search_that_may_have_missed_a_game_proves_nothing() {
+fn solver_proves_nothing_if_the_program_uses_time_or_randomness() {
     let verdict = |handler: &str| {
         let text = format!(
             "// nodes: 2\nenum Message {{ Hi }}\n#[derive(Default)]\nstruct Node {{ n: u64 }}\nimpl Node {{\n\
@@ -167,7 +167,7 @@ fn a_search_that_may_have_missed_a_game_proves_nothing() {
 }
 
 #[test]
-fn a_board_keeps_its_budget_and_a_refused_move_changes_nothing() {
+fn board_enforces_its_budget_and_rejected_moves_change_nothing() {
     let [start, fifo] = awkward_boards();
     let after = |board: &Board, moves| board.after(&Move::read(moves).expect(moves));
     for moves in
@@ -188,7 +188,7 @@ fn a_board_keeps_its_budget_and_a_refused_move_changes_nothing() {
 }
 
 #[test]
-fn the_built_in_puzzles_need_a_plan() {
+fn built_in_puzzles_are_solvable_complete_and_hard_enough() {
     let (mut ids, mut hard, mut long) = (Vec::new(), 0, 0);
     for name in GROUPS {
         let mut is_hard = false;
@@ -229,7 +229,7 @@ fn the_built_in_puzzles_need_a_plan() {
 }
 
 #[test]
-fn the_last_puzzle_needs_a_loss_a_copy_and_a_restart() {
+fn final_puzzle_needs_a_loss_a_duplicate_and_a_restart() {
     let (_, spec) = group("finale").remove(0);
     for moves in ["copy 1, restart 1 Oven", "lose 1, restart 1 Oven", "lose 1, copy 1"] {
         let examined = Examined::of(board(&spec.given.text, moves)).expect("a plain program");
@@ -238,7 +238,7 @@ fn the_last_puzzle_needs_a_loss_a_copy_and_a_restart() {
 }
 
 #[test]
-fn the_linter_checks_what_a_puzzle_claims() {
+fn linter_reports_invalid_puzzles_at_the_right_line() {
     let text = std::fs::read_to_string("examples/puzzle.md").expect("the example");
     assert_eq!(lesson_file::lint("p.md", &text).problems, []);
     // Each case is (text to replace, replacement, part of the reported line, part of the error message).
@@ -286,7 +286,7 @@ fn lab_after_win(spec: PuzzleSpec) -> (Game, Model) {
 }
 
 #[test]
-fn the_lab_keeps_a_puzzles_cast_harm_and_cause_and_free_play_goes_on_from_there() {
+fn won_puzzle_keeps_its_nodes_and_failure_in_lab_and_free_play() {
     for (id, spec) in group("messages").into_iter().chain(group("data")) {
         let (game, lab) = lab_after_win(spec);
         let (board, harm) = (game.shown().view, game.board().harm().expect("a harm").what);

@@ -29,7 +29,7 @@ fn in_figure_7_only_c_and_d_refuse_their_votes() {
 }
 
 #[test]
-fn in_figure_7_the_leader_steps_back_to_the_prefix_that_it_shares() {
+fn figure_7_leader_backtracks_to_the_common_log_prefix() {
     let mut cluster = figure_7();
     cluster.elect(0, &[1, 2, 3, 4, 5, 6]);
     cluster.settle(&[0, 1, 2, 3, 4, 5, 6]);
@@ -99,7 +99,7 @@ fn replace_s1(cluster: &mut Cluster) {
 }
 
 #[test]
-fn in_figure_8_an_entry_that_a_majority_holds_is_not_committed_and_is_overwritten() {
+fn figure_8_old_term_entry_on_a_majority_is_uncommitted_and_overwritten() {
     let mut cluster = figure_8(None);
     assert_eq!(cluster.server(0).commit_index(), 0);
     replace_s1(&mut cluster);
@@ -118,7 +118,7 @@ fn in_figure_8_an_entry_of_term_4_commits_the_older_one_and_keeps_s5_from_winnin
 }
 
 #[test]
-fn in_figure_8_counting_replicas_commits_the_entry_that_is_overwritten() {
+fn figure_8_old_term_commit_bug_loses_a_committed_entry() {
     let mut cluster = figure_8(Some(Bug::OldTermCommit));
     assert_eq!(cluster.server(0).commit_index(), 2);
     replace_s1(&mut cluster);
@@ -126,7 +126,7 @@ fn in_figure_8_counting_replicas_commits_the_entry_that_is_overwritten() {
 }
 
 #[test]
-fn a_follower_commits_up_to_the_last_new_entry_and_not_up_to_its_own_length() {
+fn follower_commits_only_up_to_the_last_new_entry() {
     // The leader's log is 122, all of it committed. The follower's entries 2 and 3 are stale.
     let mut cluster = Cluster::new(Config::new(3), 2, &["111"; 3]);
     cluster.receive(1, 0, &append(2, (1, 1), "", 3));
@@ -136,7 +136,7 @@ fn a_follower_commits_up_to_the_last_new_entry_and_not_up_to_its_own_length() {
 }
 
 #[test]
-fn an_answer_of_an_earlier_term_is_not_counted() {
+fn votes_and_acks_from_an_earlier_term_are_ignored() {
     let mut cluster = Cluster::new(Config::new(3), 2, &[""; 3]);
     cluster.elect(0, &[]);
     let vote = |term| Message::Vote { term, is_granted: true, is_pre_vote: false };

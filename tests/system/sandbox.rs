@@ -46,7 +46,7 @@ fn search(run: &RunSpec) -> (Searched, usize) {
 }
 
 #[test]
-fn commands_become_events_at_the_times_of_the_header() {
+fn program_commands_become_events_with_the_configured_delays() {
     assert_eq!(sandbox::check(TOUR), Ok(()));
     let engine = finish(&spec(TOUR));
     let trace = engine.trace();
@@ -79,7 +79,7 @@ fn commands_become_events_at_the_times_of_the_header() {
 }
 
 #[test]
-fn cards_chips_and_memory_show_the_fields_by_name() {
+fn node_cards_message_labels_and_json_show_program_fields() {
     let engine = finish(&spec(TOUR));
     let rows = engine.cards(engine.now()).remove(1).rows;
     let rows: Vec<(&str, &Widget)> = rows.iter().map(|row| (&*row.label, &row.widget)).collect();
@@ -100,7 +100,7 @@ fn cards_chips_and_memory_show_the_fields_by_name() {
 }
 
 #[test]
-fn a_chip_leaves_out_empty_collections_at_its_end_and_the_rest_of_a_long_message() {
+fn message_label_omits_trailing_empty_collections_and_truncates_long_text() {
     let engine = finish(&spec(
         "// nodes: A, B
 #[derive(Clone)]
@@ -125,7 +125,7 @@ impl Node {
 }
 
 #[test]
-fn always_sees_only_the_disk_of_a_crashed_node_and_its_failure_is_an_event() {
+fn always_check_sees_only_a_crashed_nodes_disk_and_records_its_failure() {
     let run = spec(TOUR);
     let mut engine = finish(&run);
     assert_eq!(verdicts(&run, &engine), "+++");
@@ -143,7 +143,7 @@ fn always_sees_only_the_disk_of_a_crashed_node_and_its_failure_is_an_event() {
 }
 
 #[test]
-fn at_end_is_checked_at_the_end_and_calm_ends_the_faults() {
+fn at_end_check_runs_last_and_faults_stop_at_the_calm_time() {
     let short = spec(&COUNTER.replace("ends: 12 s", "ends: 100 ms"));
     assert_eq!(verdicts(&short, &finish(&short)), "+-+");
     let run = stormy(COUNTER).with_dials(&[("crashes.every", "300000000")]).expect("a dial");
@@ -155,7 +155,7 @@ fn at_end_is_checked_at_the_end_and_calm_ends_the_faults() {
 }
 
 #[test]
-fn links_sessions_and_json_hold_the_text() {
+fn links_sessions_and_json_exports_contain_the_program() {
     let run = stormy(PAXOS);
     let engine = finish(&run);
     let (position, hash) = (Position { turn: engine.turns(), actions: 0 }, engine.trace().hash());
@@ -179,7 +179,7 @@ fn links_sessions_and_json_hold_the_text() {
 }
 
 #[test]
-fn the_search_finds_small_runs_that_replay() {
+fn search_finds_small_reproducible_counterexamples() {
     let no_promise = PAXOS.replace("if b >= self.disk.promised", "");
     let forgetful = PAXOS.replace("self.heard.values().flatten().max().map_or(net.me, |it| it.1)", "net.me");
     // Each case is (program, expected failure message, maximum number of faults in the counterexample).
@@ -209,7 +209,7 @@ fn the_search_finds_small_runs_that_replay() {
 }
 
 #[test]
-fn the_search_breaks_only_what_the_header_allows() {
+fn search_injects_only_faults_listed_in_the_header() {
     // Without retries, only a message that the network duplicates can be added twice.
     let start = |faults: &str| {
         let run =

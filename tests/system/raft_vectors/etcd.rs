@@ -52,7 +52,7 @@ fn a_follower_deletes_only_entries_that_conflict() {
 
 /// Uses the cases of etcd's `TestHandleMsgApp`.
 #[test]
-fn a_follower_checks_appends_and_commits() {
+fn append_entries_updates_follower_log_and_commit_index() {
     // Each row has the request's previous entry, new entries and commit index, followed by the expected (log
     // length, commit index, success flag of the reply).
     let rows = [
@@ -94,7 +94,7 @@ fn committed(log: &str, term: u32, acknowledged: &[u32]) -> u32 {
 
 /// Uses the cases of etcd's `TestCommit`, except its four single-server clusters.
 #[test]
-fn a_leader_commits_what_a_majority_holds() {
+fn leader_commits_entries_replicated_on_a_majority() {
     let rows: [(&[u32], &str, u32, u32); 10] = [
         (&[1, 1], "12", 1, 1),
         (&[1, 1], "11", 2, 0),
@@ -114,7 +114,7 @@ fn a_leader_commits_what_a_majority_holds() {
 
 /// Uses the cases of etcd's `TestLeaderOnlyCommitsLogFromCurrentTerm`.
 #[test]
-fn a_leader_counts_only_entries_of_its_own_term() {
+fn leader_counts_replicas_only_for_entries_of_its_own_term() {
     assert_eq!([1, 2, 3].map(|index| committed("123", 3, &[index])), [0, 0, 3]);
 }
 
@@ -138,7 +138,7 @@ fn state(cluster: &Cluster) -> (Option<usize>, [u32; 3]) {
 /// Follows etcd's `testdata/prevote.txt`. etcd's voters disregard a recently heard leader unless check-quorum
 /// is on, so this test restarts the servers to make them forget the leader.
 #[test]
-fn a_pre_vote_fails_with_a_log_that_is_behind_and_raises_no_term() {
+fn pre_vote_with_a_stale_log_fails_without_raising_the_term() {
     let mut cluster = led(true, false);
     cluster.write(0);
     cluster.settle(&[0, 1]);

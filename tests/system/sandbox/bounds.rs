@@ -25,7 +25,7 @@ fn text(start: &str, timer: &str, message: &str, rest: &str) -> String {
 }
 
 #[test]
-fn a_run_that_exceeds_a_bound_stops_with_a_sentence_and_a_line() {
+fn exceeding_a_limit_halts_the_run_with_a_message_and_line() {
     let (tick, ping) = ("net.timer(\"tick\", 1);", "net.send_all(Message::Ping);");
     let busy = "for i in 0..9000 { self.count += i; } net.timer(name, 1);";
     let cases = [
@@ -59,7 +59,7 @@ fn a_run_that_exceeds_a_bound_stops_with_a_sentence_and_a_line() {
 }
 
 #[test]
-fn a_mistake_is_refused_with_its_line_and_a_run_of_it_stops_at_once() {
+fn invalid_program_is_rejected_with_its_line_and_its_run_halts() {
     let good = text("", "", "", "");
     let cases = [
         (text("let a: u8 = true;", "", "", ""), 6, "mismatched types"),
@@ -84,7 +84,7 @@ fn a_mistake_is_refused_with_its_line_and_a_run_of_it_stops_at_once() {
 }
 
 #[test]
-fn a_helper_may_read_the_net_among_the_arguments_of_a_send() {
+fn arguments_of_net_send_may_borrow_net() {
     let next = "fn next(net: &Net) -> usize { (net.me + 1) % net.nodes }";
     let text = text("net.send(next(net), Message::Many(vec![]));", "", "", next);
     assert_eq!(sandbox::check(&text), Ok(()));
@@ -94,7 +94,7 @@ fn a_helper_may_read_the_net_among_the_arguments_of_a_send() {
 }
 
 #[test]
-fn a_bad_header_is_refused_with_its_line_and_a_way_out() {
+fn invalid_header_is_rejected_with_its_line_and_help() {
     let lines = [
         "nodes: 1",
         "nodes: 8",
@@ -121,7 +121,7 @@ fn a_bad_header_is_refused_with_its_line_and_a_way_out() {
 }
 
 #[test]
-fn flipped_bits_and_lies_reach_a_handler_as_values_of_its_types_or_not_at_all() {
+fn corrupted_messages_reach_handlers_only_as_valid_values() {
     let sets =
         "#[derive(Clone)] enum Message { Some(BTreeSet<u8>, BTreeMap<i8, bool>, &'static str, [u8; 2]) }
         #[derive(Default)] struct Node { got: u64 }

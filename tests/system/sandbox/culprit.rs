@@ -26,7 +26,7 @@ fn text(check: &str) -> String {
 }
 
 #[test]
-fn a_failed_at_end_is_recorded_at_the_node_that_it_is_about_and_keeps_its_hash() {
+fn failed_final_check_blames_the_offending_node_without_changing_the_hash() {
     for (check, culprit) in [
         ("assert!(nodes[2].value == 1);", Some(2)),
         ("assert!(nodes[0].value == 0);", Some(0)),
@@ -53,7 +53,7 @@ fn a_failed_at_end_is_recorded_at_the_node_that_it_is_about_and_keeps_its_hash()
 }
 
 #[test]
-fn a_failure_is_written_once_and_marked_on_each_lane_that_it_is_about() {
+fn failure_is_labelled_once_and_marked_on_each_affected_lane() {
     for (check, marks) in [("nodes[2].value == 1", 1), ("nodes.len() == 3", 4)] {
         let run = spec(&text(&format!("assert!({check}, \"oops\");")));
         let engine = finish(&run);
@@ -68,7 +68,7 @@ fn a_failure_is_written_once_and_marked_on_each_lane_that_it_is_about() {
 }
 
 #[test]
-fn the_sandbox_blames_no_node_for_a_failure_of_all() {
+fn caption_blames_no_single_node_for_a_global_failure() {
     let mut model = Model::new(&sandbox::SCENE);
     model.update(Msg::Guide(LessonMsg::Show(true)));
     model.run_program(&text("assert!(nodes.len() == 3, \"oops\");"), true);

@@ -11,7 +11,7 @@ use super::{finish, spec};
 const DRAFTS: &str = "backup broadcast closure election kafka mutex outbox paxos pending pncounter redlock snapshot tree twophase";
 
 #[test]
-fn the_download_compiles_without_flags_and_runs_as_its_text() {
+fn downloaded_program_compiles_without_flags_and_gives_the_same_trace() {
     let (folder, download) = (folder("sandbox-download"), sandbox::standalone(sandbox::DEFAULT));
     std::fs::write(folder.join("protocol.rs"), &download).expect("it can be written");
     rustc(&folder, "protocol.rs", &[]);
@@ -20,7 +20,7 @@ fn the_download_compiles_without_flags_and_runs_as_its_text() {
 }
 
 #[test]
-fn every_draft_compiles_and_runs() {
+fn every_draft_protocol_compiles_and_runs() {
     let (folder, mut modules) = (folder("sandbox-drafts"), String::new());
     for name in DRAFTS.split(' ') {
         let text =

@@ -25,7 +25,7 @@ fn read(text: &str) -> (usize, u64, Vec<u32>) {
 }
 
 #[test]
-fn a_line_counts_in_any_capitals_and_anywhere_above_the_first_item() {
+fn directives_ignore_case_and_may_appear_anywhere_before_the_first_item() {
     for header in [
         "// Nodes: 5\n// ENDS: 2 S",
         "//! nodes: 5\n/// Ends : 2s",
@@ -40,7 +40,7 @@ fn a_line_counts_in_any_capitals_and_anywhere_above_the_first_item() {
 }
 
 #[test]
-fn a_lookalike_gets_a_warning_and_leaves_the_run_as_it_was() {
+fn comment_resembling_a_directive_warns_and_has_no_effect() {
     for (header, line) in [
         ("// Nodes: 9", 1),
         ("// Nodes: one leader and two followers", 1),
@@ -77,7 +77,7 @@ fn an_ordinary_comment_gets_no_warning() {
 }
 
 #[test]
-fn the_advice_on_faults_lists_them() {
+fn help_for_an_unknown_fault_lists_the_valid_names() {
     let help = sandbox::check("// faults: gremlins").expect_err("no such fault").help;
     let (_, list) = help.split_once("any of loss, delay, ").expect("the preferred names");
     assert!(
@@ -88,7 +88,7 @@ fn the_advice_on_faults_lists_them() {
 }
 
 #[test]
-fn loss_and_delay_give_the_runs_of_the_ids_and_keep_a_lesson_s_header() {
+fn loss_and_delay_are_aliases_of_their_fault_ids() {
     use lightcone::explore::searcher::random_faults::Attempts;
     let plain = sandbox::DEFAULT.replace("// faults: loss, delay\n", "");
     for code in [&plain, include_str!("../../challenges/counter/right.txt")] {
@@ -111,7 +111,7 @@ fn loss_and_delay_give_the_runs_of_the_ids_and_keep_a_lesson_s_header() {
 }
 
 #[test]
-fn a_mend_cannot_change_the_run_by_a_header_line_of_any_form() {
+fn learner_fix_cannot_add_header_directives_in_any_form() {
     assert!(keeps_checks(CODE, &format!("// My mend\n{CODE}")));
     for header in ["// Ends: 1 ms", "use std::collections::BTreeSet;\n// calm: 1 ms"] {
         assert!(!keeps_checks(CODE, &format!("{header}\n{CODE}")), "{header}");

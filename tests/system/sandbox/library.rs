@@ -12,7 +12,7 @@ use super::{LOCK, finish, spec};
 const DETECTOR: &str = include_str!("detector.txt");
 
 #[test]
-fn the_types_of_the_library_are_stored_sent_and_shown() {
+fn standard_library_types_can_be_stored_sent_and_displayed() {
     assert_eq!(sandbox::check(DETECTOR), Ok(()));
     let engine = finish(&spec(DETECTOR));
     assert!(sandbox::failure(&engine).is_none());
@@ -36,7 +36,7 @@ fn the_types_of_the_library_are_stored_sent_and_shown() {
 }
 
 #[test]
-fn a_refusal_names_all_that_the_text_lacks() {
+fn compile_error_lists_every_unsupported_method() {
     let lacking: String =
         (0..12).map(|nth| format!("fn _f{nth}(a: u64) {{ a.unheard_of_{nth}(); }}\n")).collect();
     let mistake = sandbox::check(&format!("{lacking}{LOCK}")).expect_err("it is refused");
@@ -44,7 +44,7 @@ fn a_refusal_names_all_that_the_text_lacks() {
 }
 
 #[test]
-fn a_link_and_a_session_hold_a_text_of_the_greatest_length() {
+fn maximum_length_program_survives_a_link_and_a_saved_session() {
     // Pseudo-random characters, which barely compress.
     let noise = std::iter::successors(Some(1_u64), |it| {
         Some(it.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1))

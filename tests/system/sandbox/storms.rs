@@ -15,7 +15,7 @@ use super::unchecked::command;
 use super::{finish, spec};
 
 #[test]
-fn the_command_takes_a_seed_and_a_budget_of_turns() {
+fn search_command_accepts_a_seed_and_a_turn_limit() {
     let search = |name: &str, args: &[&str]| {
         command("storm-flags", &[&["search", "--json"], args].concat(), &known(name))
     };
@@ -46,7 +46,7 @@ fn the_command_takes_a_seed_and_a_budget_of_turns() {
 }
 
 #[test]
-fn planned_faults_of_every_kind_survive_a_link_a_session_and_the_json() {
+fn planned_faults_survive_links_saved_sessions_and_json_export() {
     let (a, b, ms) = (NodeId(0), NodeId(1), Duration::millis);
     let message = MessageRef { from: b, to: a, nth: 0, copy: 0 };
     let faults = [
@@ -83,7 +83,7 @@ fn planned_faults_of_every_kind_survive_a_link_a_session_and_the_json() {
 }
 
 #[test]
-fn crash_stop_restarts_nobody_and_spares_one_and_a_check_sees_who_is_up() {
+fn crash_stop_never_restarts_spares_one_node_and_is_visible_to_checks() {
     let program = |parameters: &str| {
         format!(
             "// faults: crash-stop\n// calm: 1 s\n// skew: 0, 5, 10

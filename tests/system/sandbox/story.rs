@@ -79,7 +79,7 @@ fn found(text: &str) -> (RunSpec, Model) {
 }
 
 #[test]
-fn a_clock_s_jump_is_told_with_the_handler_that_it_misleads() {
+fn story_reports_a_clock_jump_and_the_handler_it_affects() {
     let engine = acted(LEASE, &[(300, Act::SetClock(LOCK_NODE, WallReading(5_300_000_000)))]);
     let story = sandbox::story(&engine, None);
     assert_eq!(
@@ -99,7 +99,7 @@ fn a_clock_s_jump_is_told_with_the_handler_that_it_misleads() {
 }
 
 #[test]
-fn a_jump_is_not_blamed_for_a_time_that_was_stored_after_it() {
+fn story_does_not_blame_a_clock_jump_for_later_timestamps() {
     // Ada acquires her lease after the jump, and it has expired by any clock when Bo requests the lock.
     let text = LEASE.replace("net.wall / 1000 * 1000 + 2000", "net.wall + 200");
     let engine = acted(&text, &[(50, Act::SetClock(LOCK_NODE, WallReading(350_000_000)))]);
@@ -109,7 +109,7 @@ fn a_jump_is_not_blamed_for_a_time_that_was_stored_after_it() {
 }
 
 #[test]
-fn a_planned_delay_is_told_however_small() {
+fn story_reports_even_a_tiny_planned_delay() {
     let message = MessageRef { from: NodeId(1), to: LOCK_NODE, nth: 0, copy: 0 };
     let fault = Disruption::Late { message, by: Duration(300_000) };
     let plan = Act::Plan(Planned { from: TrueTime::ZERO, until: TrueTime(1_000_000_000), fault });
@@ -118,7 +118,7 @@ fn a_planned_delay_is_told_however_small() {
 }
 
 #[test]
-fn a_delay_is_told_although_a_crash_loses_the_message() {
+fn story_reports_a_delay_even_if_a_crash_drops_the_message() {
     let beat = MessageRef { from: NodeId(1), to: LOCK_NODE, nth: 0, copy: 0 };
     let acts = [
         (72, Act::Delay(beat, Duration::millis(45))),
@@ -132,7 +132,7 @@ fn a_delay_is_told_although_a_crash_loses_the_message() {
 }
 
 #[test]
-fn a_crash_is_told_with_what_it_erased_and_before_what_it_lost() {
+fn story_reports_a_crash_with_its_erased_state_and_lost_messages() {
     let engine = acted(LEASE, &[(200, Act::Crash(LOCK_NODE)), (350, Act::Restart(LOCK_NODE))]);
     let story = sandbox::story(&engine, None);
     let crash = story.short().find(|it| it.has_fault).expect("a fault");
@@ -143,7 +143,7 @@ fn a_crash_is_told_with_what_it_erased_and_before_what_it_lost() {
 }
 
 #[test]
-fn cuts_and_single_messages_are_told_once_each() {
+fn story_reports_each_partition_and_message_fault_once() {
     let (ada, bo) = (NodeId(1), NodeId(2));
     let beat = |from, nth| MessageRef { from, to: LOCK_NODE, nth, copy: 0 };
     let acts = [
@@ -168,7 +168,7 @@ fn cuts_and_single_messages_are_told_once_each() {
 }
 
 #[test]
-fn cuts_of_one_node_in_a_row_are_one_sentence() {
+fn story_merges_consecutive_partitions_of_one_node() {
     let cut = Act::Partition { group: vec![NodeId(1)], one_way: false };
     let heal = Act::Join { group: vec![NodeId(1)] };
     let engine = acted(LEASE, &[(200, cut.clone()), (350, heal.clone()), (480, cut), (560, heal)]);
@@ -176,7 +176,7 @@ fn cuts_of_one_node_in_a_row_are_one_sentence() {
 }
 
 #[test]
-fn cuts_of_several_nodes_are_one_sentence_unless_they_overlap() {
+fn story_merges_partitions_of_different_nodes_unless_they_overlap() {
     let cut = |node| Act::Partition { group: vec![NodeId(node)], one_way: false };
     let heal = |node| Act::Join { group: vec![NodeId(node)] };
     let told = |acts: &[(u64, Act)]| short(&sandbox::story(&acted(LEASE, acts), None)).join("|");
@@ -191,7 +191,7 @@ fn cuts_of_several_nodes_are_one_sentence_unless_they_overlap() {
 }
 
 #[test]
-fn a_caller_s_ending_has_the_chain_to_each_of_its_events() {
+fn story_with_a_custom_ending_includes_the_causes_of_its_events() {
     let unchecked = LEASE.replace("nodes[2].holds", "nodes[0].holds");
     let engine = acted(
         &unchecked,
@@ -215,7 +215,7 @@ fn a_caller_s_ending_has_the_chain_to_each_of_its_events() {
 }
 
 #[test]
-fn a_panic_is_told_with_the_write_that_led_to_it() {
+fn story_reports_the_write_that_led_to_a_panic() {
     let text = LEASE.replace("self.beats += 1;", "assert!(net.now < 400 || self.until == 0, \"taken\");");
     let story = sandbox::story(&finish(&spec(&text)), None);
     let told = short(&story);
@@ -227,7 +227,7 @@ fn a_panic_is_told_with_the_write_that_led_to_it() {
 }
 
 #[test]
-fn the_last_sentence_has_the_learner_s_words_and_only_short_values() {
+fn story_ends_with_the_assertion_message_and_omits_long_values() {
     let last = |check: &str| {
         let text =
             LEASE.replace("assert!(!(nodes[1].holds && nodes[2].holds), \"both hold the lock\");", check);
@@ -296,7 +296,7 @@ fn compare_with_memory(run: &RunSpec, ended: &Engine, sentence: &Sentence) -> us
 }
 
 #[test]
-fn every_fault_is_told_in_order_and_every_change_is_the_run_s() {
+fn story_reports_all_faults_in_order_and_accurate_state_changes() {
     let no_promise = PAXOS.replace("if b >= self.disk.promised", "");
     let doubling = COUNTER.replace("*mine = theirs.max(*mine)", "*mine += theirs");
     let (mut failures, mut changes, mut kinds) = (0, 0, BTreeSet::new());
@@ -352,7 +352,7 @@ fn every_fault_is_told_in_order_and_every_change_is_the_run_s() {
 }
 
 #[test]
-fn a_sentence_selects_its_event_and_the_spotlight_has_the_story_s_messages() {
+fn story_highlights_its_messages_and_each_sentence_selects_its_event() {
     let (run, mut model) = found(LOCK);
     let story = sandbox::story(&finish(&run), None).sentences;
     assert!(screen::caption(&model).is_failure, "it opens at the failure");

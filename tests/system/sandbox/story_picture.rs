@@ -21,7 +21,7 @@ fn found(text: &str) -> Model {
 }
 
 #[test]
-fn under_the_debugger_no_change_passes_for_that_of_its_event() {
+fn debugger_hides_state_changes_that_could_be_misattributed_to_its_event() {
     let text = "// nodes: 2
         // faults: delay
         #[derive(Clone)] enum Message { Add, Look, Check }
@@ -64,7 +64,7 @@ fn rows(model: &Model) -> Vec<String> {
 }
 
 #[test]
-fn the_cards_show_what_the_check_read_and_then_what_the_story_changes() {
+fn node_cards_list_checked_fields_before_changed_fields() {
     let text = "// nodes: 2
         #[derive(Clone)] enum Message { Ping }
         #[derive(Default)] struct Node { a: u8, b: u8, c: u8, pings: u8, limit: u8, excess: u8 }
@@ -82,7 +82,7 @@ fn the_cards_show_what_the_check_read_and_then_what_the_story_changes() {
 }
 
 #[test]
-fn a_field_counts_as_read_however_the_check_reaches_it() {
+fn fields_read_by_a_check_are_detected_for_any_access_form() {
     let code = "#[derive(Clone)] enum Message { Ping }
         #[derive(Default, PartialEq)] struct Disk { term: u8, log: Vec<u8> }
         #[derive(Default)] struct Node { a: u8, b: u8, c: u8, on: bool, vote: Option<u8>, seen: BTreeSet<u8>, disk: Disk }

@@ -37,7 +37,7 @@ fn assert_counts_crashes(model: &Model) {
 }
 
 #[test]
-fn a_search_shows_one_of_its_runs_and_keeps_the_learner_s_run_and_the_next_search() {
+fn showing_a_survived_run_preserves_the_learners_run_and_next_search() {
     let mut model = typed(REDLOCK);
     model.update(Msg::Seek(6));
     model.update(Msg::Act(Act::Crash(NodeId(1))));
@@ -61,7 +61,7 @@ fn a_search_shows_one_of_its_runs_and_keeps_the_learner_s_run_and_the_next_searc
 }
 
 #[test]
-fn an_edit_keeps_the_survived_faults_out_of_the_next_search() {
+fn search_after_an_edit_excludes_the_faults_of_the_shown_run() {
     let (mut model, edited) = (typed(REDLOCK), format!("{REDLOCK}// x"));
     let own = model.spec();
     survived::show(&mut model, &own, 20);
@@ -74,7 +74,7 @@ fn an_edit_keeps_the_survived_faults_out_of_the_next_search() {
 }
 
 #[test]
-fn no_run_is_shown_without_faults_for_another_text_or_in_the_lab() {
+fn survived_run_is_not_shown_without_faults_for_another_program_or_in_the_lab() {
     let calm = typed(&REDLOCK.replace("reliable, latency, crashes", "none"));
     let (mut lab, run) = (typed(REDLOCK), typed(REDLOCK).spec());
     lab.update(Msg::Guide(LessonMsg::Show(false)));
@@ -86,7 +86,7 @@ fn no_run_is_shown_without_faults_for_another_text_or_in_the_lab() {
 }
 
 #[test]
-fn a_pass_shows_one_of_its_runs_and_leads_back_to_run_one() {
+fn passed_submission_shows_a_sample_run_and_can_return_to_the_first() {
     for text in
         [include_str!("../../challenges/once/right.txt"), include_str!("../../challenges/counter/right.txt")]
     {
