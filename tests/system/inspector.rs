@@ -1,4 +1,5 @@
-//! The inspector on running scenes: where a message's time went, its fragments, and what an attacker has learned.
+//! Tests of the inspector panel on running scenes: a message's latency breakdown, its fragments, and what an
+//! attacker has learned.
 
 use lightcone::app::screen::{self, Inspector, MessageView, NodeView};
 use lightcone::app::{Model, Msg, Selection, Sight, ViewAs};

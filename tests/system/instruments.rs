@@ -1,4 +1,5 @@
-//! What holds for every instrument, on the page's own path to the picture. Each one's own laws are in its module.
+//! Tests that apply to every instrument (a specialised view of one kind of state), using the same rendering
+//! code as the page. Each submodule tests one instrument.
 
 mod clocks;
 mod cluster;
@@ -22,7 +23,7 @@ use lightcone::scenes;
 use crate::players::learner::{answered, learner, place, wait};
 pub use crate::players::pictures::{DESKTOP, PHONE, faults, shown, texts};
 
-/// A learner who has just opened a step.
+/// Returns the app model just after a learner has opened the given lesson step.
 pub fn asked(lesson: &str, step: &str) -> Model {
     let mut model = learner(lesson);
     model.update(Msg::Guide(LessonMsg::Step(place(lesson, step))));
@@ -30,14 +31,15 @@ pub fn asked(lesson: &str, step: &str) -> Model {
     model
 }
 
-/// A learner who has answered a step, or reached its goal.
+/// Returns the app model after a learner has answered the given lesson step or reached its goal.
 pub fn solved(lesson: &str, step: &str) -> Model {
     let (mut model, place) = (learner(lesson), place(lesson, step));
     answered(&mut model, place, &crate::course::lesson(lesson).lesson.steps[place]);
     model
 }
 
-/// The Lab on each scene's own run, once for each instrument that it offers at the end.
+/// Runs each scene to the end in the Lab with its default settings. Yields a case name and a model for each
+/// instrument that is then available.
 fn labs() -> impl Iterator<Item = (String, Model)> {
     scenes::ALL.iter().flat_map(|scene| {
         let at_end = move || {

@@ -1,10 +1,12 @@
-//! What could bear on the answer is read, or named in a remark or in a refusal that can be followed.
+//! Tests that the importers ignore nothing silently. Input that could affect the result is either parsed or
+//! reported in a warning or an actionable error.
 
 use lightcone::formats::{Fields, Options, import, notation};
 
 use super::only;
 
-/// All remarks on the first execution, each with its line.
+/// Imports a log and returns the warnings about unread lines and gaps in its first execution, each formatted
+/// as `line: reason`.
 fn remarks(bytes: &[u8], options: &Options) -> String {
     let remarks = import(bytes, options).expect("a log").executions.remove(0).remarks;
     let all = remarks.unread.lines.into_iter().chain(remarks.gaps.lines);
@@ -107,7 +109,7 @@ fn events_nested_under_their_process_get_advice_that_helps() {
         assert!(said.contains(r#".["events"][] + {host: .["id"]}"#), "{said}");
     }
     assert!(!given.contains("=NAME"), "{given}");
-    // What that command prints.
+    // The output of the command that the error message suggests.
     let flat = r#"{"type":"send","msg_id":"m","host":"p"}
                   {"type":"send","msg_id":"n","host":"p"}
                   {"type":"receive","msg_id":"m","host":"q"}"#;

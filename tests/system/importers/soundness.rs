@@ -1,4 +1,4 @@
-//! What holds for whatever is read, however bad the log.
+//! Invariants that every import result must satisfy, however malformed the log is.
 
 use lightcone::analysis::Causality;
 use lightcone::app::log_figure;
@@ -11,7 +11,8 @@ pub fn read(bytes: &[u8], options: &Options) -> Result<Import, String> {
     import(bytes, options).map_err(|bad| bad.0)
 }
 
-/// Whatever was read hangs together.
+/// Asserts that an import produced either a one-line error or executions whose traces and reports are
+/// consistent.
 pub fn hold(found: &Result<Import, String>) {
     let import = match found {
         Err(sentence) => {
@@ -34,7 +35,8 @@ pub fn hold(found: &Result<Import, String>) {
     }
 }
 
-/// Causes come first, and everything that is made of a trace can be made of it.
+/// Asserts that causes precede their effects in `trace`, that it survives a ShiViz round trip, and that it
+/// can be exported as Mermaid and SVG.
 pub fn hold_trace(trace: &Trace) {
     assert!(!trace.is_empty());
     for event in trace.events() {

@@ -1,4 +1,5 @@
-//! Spans and flows mean what their specifications say.
+//! Tests that tracing spans (OTLP, Jaeger, Zipkin) and Chrome flow events are imported as their
+//! specifications define them.
 
 use lightcone::analysis::anomalies;
 use lightcone::formats::{Execution, LogFile, Options, import_all};
@@ -6,7 +7,8 @@ use serde_json::{Value, json};
 
 use super::only;
 
-/// The arrows between hosts as `cause > effect`, sorted, of a log without errors or skew.
+/// Returns the causal edges between hosts as sorted `cause > effect` strings. Asserts that the log has no
+/// errors and shows no clock skew.
 fn arrows(log: &str) -> Vec<String> {
     let Execution { trace, remarks, .. } = &only(log);
     assert_eq!((remarks.error_count(), anomalies::backward(trace).count()), (0, 0), "{log}");
@@ -23,7 +25,7 @@ fn with(mut object: Value, more: &Value) -> Value {
     object
 }
 
-/// A line of OTLP with one span, whose name is its service.
+/// Builds one line of OTLP JSON that contains a single span, named after its service.
 fn otlp(service: &str, id: &str, [begin, end]: [u32; 2], more: &Value) -> String {
     let span = json!({"traceId": "0a", "spanId": id, "name": service, "startTimeUnixNano": begin, "endTimeUnixNano": end});
     let resource = json!({"attributes": [{"key": "service.name", "value": {"stringValue": service}}]});
@@ -33,7 +35,8 @@ fn otlp(service: &str, id: &str, [begin, end]: [u32; 2], more: &Value) -> String
     )
 }
 
-/// A client `x` from 1000 to 1500, and a server `y`.
+/// Builds a Jaeger trace with a client span `x` from 1000 to 1500 µs and a server span `y`. The fields of
+/// `server` override those of `y`.
 fn jaeger(server: &Value) -> Value {
     let span = |name, kind, process| {
         json!({"traceID": "1", "spanID": "a", "operationName": name, "startTime": 1000, "duration": 500,
@@ -179,7 +182,8 @@ fn a_duration_may_have_its_unit_and_a_reference_its_type() {
     assert_eq!(walls, [0, 100_000, 1_000_000_000, 1_000_050_000]);
 }
 
-/// A trace of Chrome whose events are a microsecond apart; `(phase, pid, further members)`.
+/// Builds a Chrome trace whose events are one microsecond apart. Each event is given as
+/// `(phase, pid, extra JSON fields)`.
 fn chrome(events: &[(&str, u32, Value)]) -> String {
     let event = |(ts, (ph, pid, more)): (u32, &(&str, u32, Value))| {
         with(json!({"ph": ph, "pid": pid, "ts": ts}), more)

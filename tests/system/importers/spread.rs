@@ -1,10 +1,12 @@
-//! Logs that say once what holds for many events, as stores and tools give them out.
+//! Tests for importing the output of log stores and tools that state shared fields, such as the host, once
+//! for many events.
 
 use lightcone::formats::{Options, import};
 
 use super::report;
 
-/// How many hosts, events and arrows there are, and the lines of errors.
+/// Returns the numbers of hosts, events and causal edges in a log. Asserts that the log has no errors or
+/// gaps.
 fn counts(log: &str) -> (usize, usize, usize) {
     let report = report(log);
     assert!(report.errors.is_empty() && report.gaps == 0, "{report:?}");
@@ -33,7 +35,7 @@ fn lines_of_loki_are_read_as_if_they_stood_alone() {
     ] {
         assert_eq!(counts(&answer(one, other)), (2, 2, 1), "{one}");
     }
-    // What is told of a line is told of the line of the file.
+    // An error in an embedded log line is reported with its line number in the enclosing file.
     let wrong = report(&answer("{\"clock\":{\"web\":1}}", "{\"clock\":{\"web\":5,\"cart\":1}}"));
     assert_eq!(wrong.errors.iter().map(|error| error.line).collect::<Vec<_>>(), [2]);
     let bad = import(answer("started", "started").as_bytes(), &Options::default()).expect_err("no causes").0;
@@ -92,7 +94,7 @@ fn flows_between_threads_are_messages() {
         {"name":"ipc","cat":"flow","ph":"s","id":17,"ts":105.5,"pid":1,"tid":1},
         {"name":"handle","ph":"X","ts":150,"dur":30,"pid":2,"tid":7},
         {"name":"ipc","cat":"flow","ph":"f","bp":"e","id":17,"ts":151,"pid":2,"tid":7}"#;
-    // Chrome need not close its list.
+    // A Chrome trace may omit the closing bracket of its event list.
     for log in [format!("{flow}]"), format!("{flow},\n"), format!("{{\"traceEvents\":{flow}]}}")] {
         assert_eq!(counts(&log), (2, 6, 1), "{log}");
         assert_eq!(super::only(&log).trace.names(), ["Browser", "2"]);

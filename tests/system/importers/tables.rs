@@ -1,8 +1,10 @@
-//! Tables and JSON as people lay them out: who did something may stand above it.
+//! Tests for importing tables and JSON in hand-written layouts, where a column heading or an object key may
+//! name an event's host.
 
 use super::only;
 
-/// The same four events and two arrows, however they are told.
+/// Asserts that `log` imports without errors as four events and two messages: `P1 a -> P2 b` and
+/// `P2 c -> P1 d`.
 fn check(log: &str) {
     let execution = only(log);
     let trace = &execution.trace;
@@ -24,13 +26,13 @@ fn tables_are_read_however_they_are_laid_out() {
         // A column for each host.
         "| P1 | P2 |\n|----|----|\n| a (1,0) | b (1,1) |\n| d (2,2) | c (1,2) |\n",
         "time;P1;P2\n1;a [1,0];\n2;;b [1,1]\n3;;c [1,2]\n4;d [2,2];\n",
-        // A rule between all rows.
+        // Rows separated by horizontal rules.
         "+----+---+-------+\n| Node | Event | VC |\n+====+===+=======+\n| P1 | a | (1,0) |\n+----+---+-------+\n\
          | P2 | b | (1,1) |\n+----+---+-------+\n| P2 | c | (1,2) |\n+----+---+-------+\n| P1 | d | (2,2) |\n+----+---+-------+\n",
         "╒══════╤═══════╤═══════╕\n│ Node │ Event │ VC    │\n╞══════╪═══════╪═══════╡\n│ P1   │ a     │ (1,0) │\n├──────┼───────┼───────┤\n\
          │ P2   │ b     │ (1,1) │\n├──────┼───────┼───────┤\n│ P2   │ c     │ (1,2) │\n├──────┼───────┼───────┤\n│ P1   │ d     │ (2,2) │\n\
          ╘══════╧═══════╧═══════╛\n",
-        // A column for each place of the clock.
+        // A column for each entry of the vector clock.
         "Process;Event;C1;C2\nP1;a;1;0\nP2;b;1;1\nP2;c;1;2\nP1;d;2;2\n",
         "Process,Event,V[0],V[1]\nP1,a,1,0\nP2,b,1,1\nP2,c,1,2\nP1,d,2,2\n",
     ] {

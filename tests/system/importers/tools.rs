@@ -1,10 +1,12 @@
-//! Logs as programs and tools print them that nobody wrote for this reader: the events at their hosts, and the arrows.
+//! Tests that hosts, events and messages are recovered from the output of programs and tools that were not
+//! written for Lightcone.
 
 use lightcone::formats::{LogFile, Options, import, import_all};
 
 use super::{only, read};
 
-/// The events as `host label`, in the order of the trace, and from which to which the arrows go.
+/// Imports a log and returns its events and messages. The events are `host label` strings, joined with commas
+/// in trace order. Each message is a pair of send and receive event indices.
 fn told(log: &str) -> (String, Vec<(usize, usize)>) {
     let trace = only(log).trace;
     let shown = trace.events().map(|it| format!("{} {}", trace.name(trace.node(it)), trace.label(it)));
@@ -25,7 +27,7 @@ fn only_whoever_takes_part_in_messages_is_a_host() {
     assert_eq!(told(log), ("ann m1, ben m1, ben sleeps".to_owned(), vec![(0, 1)]));
     assert_eq!(only(log).remarks.unread.lines, [(1, None)]);
     for (log, hosts) in [
-        // The trace of an error belongs to no host.
+        // A stack trace belongs to no host.
         (
             "10:00:01 - ann - INFO - sending m1 to ben\n10:00:02 - ben - INFO - received m1 from ann\nTraceback (most recent \
              call last):\n  File \"a.py\", line 3, in run\nKeyError: 'x'\n",
@@ -36,10 +38,10 @@ fn only_whoever_takes_part_in_messages_is_a_host() {
              77 from web1\n",
             vec!["web1", "db1"],
         ),
-        // Whoever is numbered or written like the others is one of them.
+        // A name that is numbered or formatted like the other hosts is a host too, even without messages.
         ("P1 sends m1 to P2\nP2 receives m1 from P1\nP3 waits\n", vec!["P1", "P2", "P3"]),
         ("[ann] sends m1\n[ben] receives m1\n[cleo] waits\n", vec!["ann", "ben", "cleo"]),
-        // A name of two words is one.
+        // A two-word name identifies a single host.
         (
             "worker 1 sent r1 to master\nworker 2 sent r2 to master\nmaster received r2 from worker 2\nmaster received r1 from \
              worker 1\n",
@@ -120,11 +122,11 @@ fn traced_queries_of_cassandra_have_their_messages() {
         ("cassandra", &["127.0.0.1", "127.0.0.2", "127.0.0.3"].map(String::from)[..])
     );
     assert_eq!((trace.messages(), import.executions[0].remarks.gaps.count), (3, 0));
-    // As `COPY` writes the table.
+    // The table as exported by Cassandra's `COPY` command.
     let copied = "session_id,event_id,activity,source,source_elapsed\ns,1,Sending READ message to /10.0.0.2,10.0.0.1,9\n\
                   s,2,READ message received from /10.0.0.1,10.0.0.2,1\n";
     assert_eq!(told(copied).1, [(0, 1)]);
-    // Of two messages of a kind that were sent, one arrived.
+    // Two messages of the same kind were sent, but only one arrived.
     let row =
         log.lines().find(|line| line.contains("Sending READ message to /127.0.0.2")).expect("a sending");
     let twice = log.replace(row, &format!("{row}\n{row}"));
@@ -174,7 +176,7 @@ fn maelstrom_logs_and_draws_its_messages() {
 fn a_message_comes_from_whoever_is_said_to_have_sent_it() {
     let log = "A sent m1 to B\nB received m1 from A\nB forwarded m1 to C\nC received m1 from B\n";
     assert_eq!(told(log), ("A m1, B m1, B m1, C m1".to_owned(), vec![(0, 1), (2, 3)]));
-    // Delivered is what was received before.
+    // Delivering a message that was already received does not count as a second receive.
     let log = "p1: broadcast m1\np2: receive m1\np2: deliver m1\np3: receive m1\np3: deliver m1\n";
     assert_eq!(told(log).1, [(0, 1), (0, 2)]);
     let log = "A sent m1 to B\nB received m1 from A\nA received ack m1 from B\n";
@@ -183,10 +185,10 @@ fn a_message_comes_from_whoever_is_said_to_have_sent_it() {
 
 #[test]
 fn a_hosts_lines_keep_their_order() {
-    // Behind midnight.
+    // The timestamps wrap around at midnight.
     let log = "23:59:59.900 p1 sent m1 to p2\n00:00:00.100 p2 received m1\n00:00:00.200 p2 sent m2 to p1\n00:00:00.400 p1 received m2\n";
     assert_eq!(told(log), ("p1 m1, p2 m1, p2 m2, p1 m2".to_owned(), vec![(0, 1), (2, 3)]));
-    // The file of one host behind that of another.
+    // The log files of two hosts are concatenated.
     let log = "10:00:02 a sent m1 to b\n10:00:02 a sent m2 to b\n10:00:01 b starts\n10:00:01 b received m1\n10:00:01 b received m2\n";
     assert_eq!(told(log), ("b starts, a m1, a m2, b m1, b m2".to_owned(), vec![(1, 3), (2, 4)]));
 }
@@ -251,7 +253,7 @@ fn files_of_one_name_are_called_after_their_folders() {
         [file("logs/ann/app.log", "sent m1 to ben\n"), file("logs/ben/app.log", "received m1 from ann\n")];
     let import = import_all(&files, &Options::default()).unwrap_or_else(|bad| panic!("{bad}"));
     assert_eq!(import.executions[0].trace.names(), ["ann", "ben"]);
-    // What looks like the end of a name may be all that differs.
+    // File names may differ only in a part that looks like an extension.
     let files = [file("node.1.log", "sent m1\n"), file("node.2.log", "received m1\n")];
     assert_eq!(import_all(&files, &Options::default()).map(|it| it.executions[0].trace.nodes()), Ok(2));
 }
@@ -316,10 +318,10 @@ fn spans_are_read_as_rust_and_cpp_print_them() {
 #[test]
 fn a_question_and_its_answer_are_found_as_students_print_them() {
     for log in [
-        // Messages and hosts have the same numbers.
+        // The same numbers are used for messages and for hosts.
         "Process 1 sent message 1 to process 2\nProcess 2 received message 1 from process 1\n\
          Process 2 sent message 2 to process 1\nProcess 1 received message 2 from process 2\n",
-        // The message's time stands beside that of its receipt.
+        // A receive line has both the message's timestamp and the receiver's clock.
         "P1 sent m1 to P2, clock=1\nP2 received m1 (timestamp 1) from P1, clock=2\n\
          P2 sent m2 to P1, clock=3\nP1 received m2 (timestamp 3) from P2, clock=4\n",
         "P1 sent m1 ts=1\nP2 received m1 ts=1 clock=2\nP2 sent m2 ts=3\nP1 received m2 ts=3 clock=4\n",

@@ -1,5 +1,5 @@
-//! The object is read back as a stranger would read it, and its stamps are compared with a walk over its own
-//! causes.
+//! Tests of the JSON export of a run. They parse the output as an independent consumer would, and check its
+//! logical timestamps against a traversal of the exported causes.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -13,7 +13,8 @@ use lightcone::sim::{
 };
 use serde_json::{Value, json};
 
-/// Tells both neighbours a number every millisecond, and passes on what it hears, once.
+/// A test program that sends a number to both neighbours every millisecond. The next node in the ring
+/// forwards its message one more hop.
 #[derive(Clone, serde::Serialize)]
 struct Gossip;
 
@@ -56,7 +57,8 @@ fn nth(nth: u32) -> MessageRef {
     MessageRef { from: A, to: B, nth, copy: 0 }
 }
 
-/// A run in which a hand drops, doubles and delays messages, crashes and pauses nodes and sets a clock.
+/// Runs `Gossip` on a ring of three nodes for 20 ms. Each entry of `acts` is a turn number and an
+/// intervention to apply after that turn.
 fn run(acts: &[(u64, Act)]) -> Engine {
     let mut script = Script::default();
     script.order(Duration::micros(500), A, "look \"up\"", 0);
@@ -85,7 +87,7 @@ fn run(acts: &[(u64, Act)]) -> Engine {
 }
 
 fn acts() -> Vec<(u64, Act)> {
-    // Turn 1 is the order, and turn 2 is the first timer, at which a tells b and c.
+    // Turn 1 is the scripted command. Turn 2 is the first timer, at which node a sends to b and c.
     vec![
         (1, Act::SetClock(B, WallReading(-5_000_000_000))),
         (2, Act::Duplicate(nth(0))),
@@ -270,7 +272,7 @@ fn operations_and_beliefs_have_rows_of_their_own() {
     let crash = rows(&object, "events").iter().find(|event| event["kind"] == "crash").expect("a crashes");
     let belief = json!({"node": 0, "says": "b is near", "from_ns": at, "to_ns": crash["true_ns"]});
     assert_eq!(object["beliefs"], json!([belief]));
-    // Read back, they say the same.
+    // Importing the export gives the same operations and beliefs.
     let read = import(object.to_string().as_bytes(), &Options::default()).expect("a run");
     let says = |trace: &Trace| {
         let note = |note: Note<'_>| (note.kind, note.says(trace), note.from, note.to);

@@ -1,4 +1,4 @@
-//! What a worker has read is on the page what it would be without a worker.
+//! Tests that importing through the web worker protocol gives the same result as importing directly.
 
 use lightcone::formats::worker::answer;
 use lightcone::formats::worker_protocol::{Answer, Ask, ask, unpack};
@@ -7,7 +7,8 @@ use lightcone::sim::Trace;
 
 use super::formats::{STORY, options_for};
 
-/// A log with every kind of error, two executions, junk, several messages into one event and stated readings.
+/// A malformed log with an unparsable line, several kinds of vector clock error, and an event that receives
+/// several messages.
 pub(super) const TROUBLES: &str = "junk\na {\"a\":1}\nx\nb {\"b\":1}\ny\nc {\"c\":1, \"a\":1, \"b\":1}\nboth\nc {\"c\":4, \"z\":1}\n\
     gap\na {\"a\":1}\nagain\na {\"a\":2, \"b\":9}\ntoo much\n";
 
@@ -40,7 +41,8 @@ fn logs_of_every_format_come_through_unchanged() {
     let story =
         STORY.into_iter().filter(|(_, log)| !log.is_empty()).map(|(format, log)| (log, options_for(format)));
     let run = (include_str!("../../logs/run.json"), Options::default());
-    // Tables travel in chunks of 1,024 rows: the events fill three, and the messages one and a half.
+    // Tables are transferred in chunks of 1,024 rows. The events of this log fill three chunks, and its
+    // messages one and a half.
     let pair = |n| format!("a {{\"a\":{n}}}\nasks {n}\nb {{\"a\":{n}, \"b\":{n}}}\nhears\n");
     let long: String = (1..=1_536).map(pair).collect();
     let plain = story.chain([run, (&long, Options::default()), (TROUBLES, Options::default())]);

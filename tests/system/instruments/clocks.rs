@@ -1,4 +1,4 @@
-//! The instrument `clocks`: what it draws is what the clocks read, and its rulers follow the hand.
+//! Tests that the `clocks` instrument draws the actual clock readings and that its rulers follow a drag.
 
 use lightcone::app::instrument::{InstrumentMsg, message};
 use lightcone::app::{Model, Msg, Phase};
@@ -10,7 +10,7 @@ use proptest::prelude::*;
 use super::{DESKTOP, PHONE, asked, faults, shown, solved, texts};
 use crate::lessons::pictures::wait;
 
-/// The numbers that end the texts of a class, each with its middle.
+/// Returns the trailing number and the centre point of each text drawn with the given class.
 fn numbers(instrument: &Instrument, class: &str) -> Vec<(f64, Point)> {
     let number = |text: &str| text.trim_end_matches(" ms").rsplit(' ').next()?.replace('−', "-").parse().ok();
     let all = texts(&instrument.drawing, class).into_iter();
@@ -21,7 +21,8 @@ fn values(instrument: &Instrument, class: &str) -> Vec<f64> {
     numbers(instrument, class).into_iter().map(|(value, _)| value).collect()
 }
 
-/// The wall clock in milliseconds at a node's first event with this label.
+/// Returns the wall-clock reading, in milliseconds, at the node's first event whose label starts with
+/// `label`, or `None` if there is no such event.
 fn wall(model: &Model, node: &str, label: &str) -> Option<f64> {
     let trace = model.trace();
     let event = trace
@@ -30,7 +31,7 @@ fn wall(model: &Model, node: &str, label: &str) -> Option<f64> {
     Some(trace.wall(event).0 as f64 / 1e6)
 }
 
-/// Checks that the tile with the higher stamp is further up, or on a phone further right.
+/// Asserts that the tile with the higher timestamp is drawn above the other tile, or to its right on a phone.
 fn assert_ordered(instrument: &Instrument, is_phone: bool) {
     if let [(one, here), (other, there)] = numbers(instrument, "order-stamp")[..]
         && one != other
@@ -49,7 +50,8 @@ fn a_step_s_stamps_are_its_clocks_readings_and_lie_on_their_rulers() {
     let commands = &[("G1", "wheels off"), ("G2", "turn")][..];
     let exchange =
         &[("Client", "Request"), ("Client", "Reply"), ("Server", "Request"), ("Server", "Reply")][..];
-    // With the milliseconds of the ruler's unit, and those that the program adds to a reading.
+    // `unit` is the ruler's unit, and `added` is the offset that the program adds to a clock reading. Both
+    // are in milliseconds.
     for (lesson, step, events, unit, added) in [
         ("frozen/last-write-wins", "lost-write", writes, 1e3, 0.0),
         ("frozen/last-write-wins", "drag-clock", writes, 1.0, 0.0),
@@ -75,7 +77,7 @@ fn a_step_s_stamps_are_its_clocks_readings_and_lie_on_their_rulers() {
             };
             assert!(row.windows(2).any(|pair| miss(pair) < 1.0), "{step}: {stamp} is off its ruler");
         }
-        // A store's box is on top, with the higher stamp. A list of commands begins with the lower.
+        // A store shows the higher timestamp on top, whereas a list of commands starts with the lower one.
         if events == commands {
             let order = numbers(&instrument, "order-stamp");
             assert!(order.is_sorted_by(|upper, lower| upper.0 <= lower.0 && upper.1.y < lower.1.y), "{step}");
@@ -86,7 +88,8 @@ fn a_step_s_stamps_are_its_clocks_readings_and_lie_on_their_rulers() {
     }
 }
 
-/// The Lab on `two-clocks` at its end, with milliseconds ahead, per cent of drift and milliseconds of jump.
+/// Runs the `two-clocks` scene to the end in the Lab and shows the `clocks` instrument. `ahead` and `jump`
+/// are in milliseconds, and `drift` is a percentage.
 fn lab(seed: u32, [ahead, drift, jump]: [i64; 3]) -> Model {
     let mut model = Model::new(scenes::find("two-clocks").expect("a scene"));
     model.update(Msg::Seed(seed.to_string()));
@@ -133,7 +136,8 @@ proptest! {
     }
 }
 
-/// Drags a handle, and checks that the reading at a share of its width has moved as far, to within the handle's step.
+/// Drags the `nth` handle by `by` pixels, and asserts that the ruler moves equally far, to within 10 pixels
+/// because a handle moves in steps. `share` is the point measured, as a fraction of the handle's width.
 fn assert_follows(mut model: Model, nth: usize, share: f64, by: f64) {
     let before = shown(&model, DESKTOP);
     let handle = &before.handles[nth];

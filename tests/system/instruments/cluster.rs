@@ -1,4 +1,5 @@
-//! The instrument `cluster` against the programs' own state, and its goals by taps alone.
+//! Tests that the `cluster` instrument matches the state of the node programs, and that its lesson goals can
+//! be reached by tapping alone.
 
 use lightcone::app::beats::BeatMsg;
 use lightcone::app::instrument::InstrumentMsg;
@@ -19,7 +20,7 @@ fn words(model: &Model, class: &str) -> Vec<String> {
     texts(&shown(model, DESKTOP).drawing, class).into_iter().map(|(text, _)| text).collect()
 }
 
-/// Taps the target whose name begins so.
+/// Taps the first node or message whose name starts with `name`.
 fn tap(model: &mut Model, name: &str) {
     let targets = shown(model, DESKTOP).targets;
     model.update(match targets.iter().find(|target| target.name.starts_with(name)) {

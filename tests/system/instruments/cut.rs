@@ -1,4 +1,5 @@
-//! The instrument `cut`: its arrows and amounts against a count from the start of the run.
+//! Tests the arrows and amounts that the `cut` instrument draws against an independent count from the start
+//! of the run.
 
 use lightcone::app::instrument::{InstrumentMsg, message};
 use lightcone::app::{LogFile, Model, Msg, screen};
@@ -26,7 +27,7 @@ fn says(instrument: &Instrument, text: &str) -> bool {
     texts(&instrument.drawing, "sum").iter().any(|(own, _)| own == text)
 }
 
-/// How many arrows of a class are drawn.
+/// Counts the arrows drawn with the given class.
 fn arrows(instrument: &Instrument, class: &str) -> usize {
     let figures = instrument.drawing.layers.iter().flatten().filter(|it| it.class == class);
     figures.flat_map(|it| &it.shapes).filter(|(shape, _)| matches!(shape, Shape::Line(..))).count()
@@ -38,7 +39,8 @@ fn drag(model: &mut Model, pixels: &[f64]) {
     }
 }
 
-/// Counts forwards from 100 kg each, over the messages that are not hidden, up to where each handle says that it stands.
+/// Asserts that the drawn cut matches an independent calculation. Each node starts with 100 kg, and transfers
+/// are replayed up to the position of its handle. Messages whose label is in `hidden` are ignored.
 fn check(model: &Model, hidden: &[&str]) {
     let (trace, instrument) = (model.trace(), shown(model, DESKTOP));
     let counted = trace.message_ids().filter_map(|it| Some((trace.sent(it)?, trace.first_arrival(it))));
