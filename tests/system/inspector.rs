@@ -25,7 +25,7 @@ fn message(model: &mut Model, message: MessageId) -> Option<Box<MessageView>> {
 }
 
 #[test]
-fn the_parts_of_a_message_s_time_add_up_to_all_of_it() {
+fn latency_breakdown_sums_to_the_total_latency() {
     let mut told = 0;
     for (scene, broken) in [
         ("clock-sync", vec!["latency", "bandwidth", "transport-cost"]),
@@ -50,7 +50,7 @@ fn the_parts_of_a_message_s_time_add_up_to_all_of_it() {
 }
 
 #[test]
-fn a_message_in_fragments_has_every_one_of_them_in_its_journey() {
+fn message_journey_lists_every_fragment() {
     let mut model = run("real-causes", &["homogeneous"], 0);
     model.update(Msg::Dial("homogeneous.narrow".to_owned(), 1_000_000));
     let mut in_fragments = 0;
@@ -69,7 +69,7 @@ fn a_message_in_fragments_has_every_one_of_them_in_its_journey() {
 }
 
 #[test]
-fn what_an_attacker_has_learned_is_told_to_who_stands_outside() {
+fn attacker_knowledge_is_shown_only_to_the_outside_observer() {
     let mut model = run("last-write-wins", &["secure"], 120);
     let attacker = NodeId::first(model.trace().nodes())
         .find(|node| model.engine().spec(*node).role == Role::Attacker)

@@ -57,7 +57,7 @@ fn labs() -> impl Iterator<Item = (String, Model)> {
 }
 
 #[test]
-fn an_instrument_of_the_lab_is_the_same_after_going_back_and_its_handles_set_what_they_show() {
+fn lab_instruments_are_unchanged_by_rewinding_and_handles_set_their_values() {
     let mut count = 0;
     for (name, mut model) in labs() {
         count += 1;
@@ -93,7 +93,7 @@ fn an_instrument_of_the_lab_is_the_same_after_going_back_and_its_handles_set_wha
 }
 
 #[test]
-fn an_open_step_keeps_back_what_its_answer_shows() {
+fn instruments_hide_the_answer_until_the_step_is_solved() {
     let has =
         |model: &Model, part| texts(&shown(model, DESKTOP).drawing, "").iter().any(|it| it.0.contains(part));
     for (lesson, step, part) in

@@ -22,7 +22,7 @@ fn table([sent, received]: [&str; 2]) -> String {
 }
 
 #[test]
-fn times_are_read_as_all_of_their_column_spell_them() {
+fn time_format_is_inferred_from_the_whole_column() {
     const DAY: i64 = 86_400_000;
     for (times, millis) in [
         (["3,25", "4,5"], 1_250),
@@ -48,7 +48,7 @@ fn times_are_read_as_all_of_their_column_spell_them() {
 }
 
 #[test]
-fn what_is_ambiguous_or_left_out_is_named_with_its_line() {
+fn ambiguous_or_skipped_input_is_reported_with_its_line() {
     let good = table(["1", "2"]);
     let event = |host: &str| format!("[{{\"host\":\"{host}\",\"clock\":{{\"{host}\":1}}}}]");
     for (log, expected) in [
@@ -78,14 +78,14 @@ fn what_is_ambiguous_or_left_out_is_named_with_its_line() {
 }
 
 #[test]
-fn a_run_of_a_newer_format_is_refused() {
+fn run_with_a_newer_format_version_is_rejected() {
     let run = include_str!("../../logs/run.json");
     let newer = run.replacen("\"format\":1", &format!("\"format\":{}", lightcone::app::FORMAT + 1), 1);
     assert!(refusal(&newer, &Options::default()).contains("open it with the version that wrote it"));
 }
 
 #[test]
-fn refusals_name_what_the_file_is() {
+fn errors_name_the_unsupported_file_type() {
     let mermaid = "%% a comment\nsequenceDiagram\n    a->>b: hello\n    b-->>a: hi\n";
     assert!(refusal(mermaid, &Options::default()).contains("Mermaid"));
     let mistakes = notation::read(mermaid).expect_err("no figure");
@@ -100,7 +100,7 @@ fn refusals_name_what_the_file_is() {
 }
 
 #[test]
-fn events_nested_under_their_process_get_advice_that_helps() {
+fn error_for_nested_events_suggests_how_to_flatten_them() {
     let log = r#"[{"id":"p","events":[{"type":"send","msg_id":"m"},{"type":"send","msg_id":"n"}]},
                   {"id":"q","events":[{"type":"receive","msg_id":"m"}]}]"#;
     let fields = Fields { host: Some("id".to_owned()), ..Fields::default() };
@@ -117,7 +117,7 @@ fn events_nested_under_their_process_get_advice_that_helps() {
 }
 
 #[test]
-fn an_apostrophe_behind_an_escaped_backslash_stays_in_a_name() {
+fn host_name_keeps_an_apostrophe_after_an_escaped_backslash() {
     let log = r#"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)
 
 a {"a":1}

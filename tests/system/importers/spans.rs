@@ -55,7 +55,7 @@ fn zipkin(name: &str, id: &str, address: &str, [begin, lasts]: [u32; 2], more: &
 }
 
 #[test]
-fn only_a_parent_waits_for_its_child() {
+fn child_of_adds_a_reply_edge_but_follows_from_does_not() {
     let log = |relation: &str, begin: u32| {
         let references = json!([{"refType": relation, "traceID": "01", "spanID": "00A"}]);
         jaeger(&json!({"spanID": "b", "startTime": begin, "duration": 100, "references": references}))
@@ -72,7 +72,7 @@ fn only_a_parent_waits_for_its_child() {
 }
 
 #[test]
-fn a_link_orders_the_end_of_the_span_that_holds_it() {
+fn span_link_adds_an_edge_to_the_end_of_the_linking_span() {
     let poll = otlp("x", "aa", [1000, 9000], &json!({"links": [{"traceId": "0a", "spanId": "bb"}]}));
     assert_eq!(
         arrows(&(poll.clone() + &otlp("y", "bb", [5000, 6000], &json!({"links": null})))),
@@ -83,7 +83,7 @@ fn a_link_orders_the_end_of_the_span_that_holds_it() {
 }
 
 #[test]
-fn hexadecimal_ids_have_no_case_and_others_have() {
+fn only_hexadecimal_span_ids_are_case_insensitive() {
     let log = |id, parent| {
         otlp("x", id, [1000, 9000], &json!({}))
             + &otlp("y", "bb", [5000, 6000], &json!({"parentSpanId": parent}))
@@ -95,13 +95,13 @@ fn hexadecimal_ids_have_no_case_and_others_have() {
 }
 
 #[test]
-fn a_server_of_jaeger_may_have_the_id_of_its_client() {
+fn jaeger_server_span_may_share_the_client_span_id() {
     let log = jaeger(&json!({"startTime": 1100, "duration": 100}));
     assert_eq!(arrows(&log.to_string()), ["x > y", "y ends > x ends"]);
 }
 
 #[test]
-fn several_servers_may_take_one_span() {
+fn several_zipkin_servers_may_share_one_span_id() {
     let server = json!({"kind": "SERVER", "shared": true});
     let mut spans = vec![
         zipkin("c", "2", "192.0.2.1", [1000, 5000], &json!({"kind": "CLIENT"})),
@@ -122,7 +122,7 @@ fn several_servers_may_take_one_span() {
 }
 
 #[test]
-fn late_data_of_zipkin_belong_to_their_span() {
+fn late_zipkin_data_is_merged_into_its_span() {
     let log = json!([
         {"traceId": "7", "id": "2", "parentId": "1", "tags": {"error": ""}},
         zipkin("a", "1", "192.0.2.1", [1000, 5000], &json!({})),
@@ -134,7 +134,7 @@ fn late_data_of_zipkin_belong_to_their_span() {
 }
 
 #[test]
-fn lines_of_otlp_that_add_nothing_are_named() {
+fn skipped_otlp_lines_are_reported() {
     let first = otlp("x", "aa", [1000, 9000], &json!({}));
     let nameless = otlp("y", "bb", [5000, 6000], &json!({"name": null, "parentSpanId": "aa"}));
     let log = [&first, &nameless, &first, "{\"resourceLogs\":[]}\n", &first[..70]].concat();
@@ -145,7 +145,7 @@ fn lines_of_otlp_that_add_nothing_are_named() {
 }
 
 #[test]
-fn instances_and_repeated_spans_are_found_across_files() {
+fn service_instances_and_duplicate_spans_are_detected_across_files() {
     let span = |id, address| json!([zipkin("s", id, address, [1000, 10], &json!({}))]).to_string();
     let texts = [span("1", "192.0.2.1"), span("2", "192.0.2.2"), span("2", "192.0.2.2")];
     let files =
@@ -156,7 +156,7 @@ fn instances_and_repeated_spans_are_found_across_files() {
 }
 
 #[test]
-fn a_span_without_a_time_leaves_the_others_in_order() {
+fn untimed_span_does_not_affect_the_order_of_other_spans() {
     let untimed = json!({"traceId": "7", "id": "3", "name": "b", "localEndpoint": {"serviceName": "b"}});
     let log = json!([
         zipkin("a2", "2", "", [5000, 0], &json!({})),
@@ -170,7 +170,7 @@ fn a_span_without_a_time_leaves_the_others_in_order() {
 }
 
 #[test]
-fn a_duration_may_have_its_unit_and_a_reference_its_type() {
+fn durations_with_units_and_typed_references_are_parsed() {
     let log = r#"{"spans":[
         {"traceId":"AQ==","spanId":"AQ==","operationName":"x","startTime":"2017-01-26T16:46:31Z","duration":"100000ns",
          "kind":"client","process":{"serviceName":"a"}},
@@ -192,7 +192,7 @@ fn chrome(events: &[(&str, u32, Value)]) -> String {
 }
 
 #[test]
-fn flows_of_chrome_are_joined_by_any_of_their_ids() {
+fn chrome_flow_events_are_matched_by_any_kind_of_id() {
     let hosts = |log: &str| {
         let trace = only(log).trace;
         let ends = |message| {
@@ -222,7 +222,7 @@ fn flows_of_chrome_are_joined_by_any_of_their_ids() {
 }
 
 #[test]
-fn slices_of_chrome_are_read_or_named() {
+fn chrome_slices_are_imported_and_skipped_events_are_reported() {
     let name = |name: &str| json!({"name": name, "id": 1});
     let log = chrome(&[
         ("B", 1, name("outer")),
@@ -242,7 +242,7 @@ fn slices_of_chrome_are_read_or_named() {
 }
 
 #[test]
-fn a_call_that_failed_before_its_server_ended_has_no_answer() {
+fn call_that_fails_before_the_server_finishes_has_no_reply() {
     for (server, expected) in [([1300, 2200], &["a > b"][..]), ([1300, 1800], &["a > b", "b ends > a ends"])]
     {
         let client = otlp("a", "aa", [1000, 2000], &json!({"kind": 3, "status": {"code": 2}}));
@@ -271,7 +271,7 @@ fn a_call_that_failed_before_its_server_ended_has_no_answer() {
 }
 
 #[test]
-fn services_of_one_name_in_two_namespaces_are_two_hosts() {
+fn same_service_name_in_two_namespaces_gives_two_hosts() {
     let in_namespace = |span: String, namespace: &str| {
         let tag = json!({"key": "service.namespace", "value": {"stringValue": namespace}});
         span.replace("\"attributes\":[", &format!("\"attributes\":[{tag},"))

@@ -14,7 +14,7 @@ fn counts(log: &str) -> (usize, usize, usize) {
 }
 
 #[test]
-fn lines_of_loki_are_read_as_if_they_stood_alone() {
+fn lines_in_a_loki_response_are_parsed_like_plain_log_lines() {
     let answer = |one: &str, other: &str| {
         let quoted = |line: &str| serde_json::Value::from(line).to_string();
         format!(
@@ -43,7 +43,7 @@ fn lines_of_loki_are_read_as_if_they_stood_alone() {
 }
 
 #[test]
-fn columns_may_be_named_apart_from_their_rows() {
+fn json_tables_with_separate_column_names_are_imported() {
     for log in [
         r#"{"tables":[{"name":"PrimaryResult","columns":[{"name":"id","type":"string"},{"name":"operation_Id","type":"string"},
             {"name":"operation_ParentId","type":"string"},{"name":"cloud_RoleName","type":"string"}],
@@ -55,7 +55,7 @@ fn columns_may_be_named_apart_from_their_rows() {
 }
 
 #[test]
-fn spans_of_an_agent_belong_to_the_service_before_them() {
+fn apm_spans_take_their_service_from_the_preceding_metadata() {
     let log = r#"{"metadata":{"service":{"name":"web","agent":{"name":"nodejs"}}}}
         {"transaction":{"id":"a","trace_id":"t","name":"GET /cart","duration":80.5,"timestamp":1714557600010000}}
         {"span":{"id":"b","trace_id":"t","parent_id":"a","name":"GET cart","duration":60,"timestamp":1714557600015000}}
@@ -69,7 +69,7 @@ fn spans_of_an_agent_belong_to_the_service_before_them() {
 }
 
 #[test]
-fn googles_spans_may_have_typed_values() {
+fn google_cloud_spans_with_typed_values_are_imported() {
     let span = |id: &str, more: &str, module: &str, second: u32| {
         format!(
             r#"{{"name":"projects/p/traces/t/spans/{id}","spanId":"{id}",{more}"displayName":{{"value":"of {module}"}},
@@ -88,7 +88,7 @@ fn googles_spans_may_have_typed_values() {
 }
 
 #[test]
-fn flows_between_threads_are_messages() {
+fn chrome_flows_between_threads_become_messages() {
     let flow = r#"[{"name":"process_name","ph":"M","pid":1,"tid":1,"args":{"name":"Browser"}},
         {"name":"post","ph":"X","ts":100,"dur":20,"pid":1,"tid":1},
         {"name":"ipc","cat":"flow","ph":"s","id":17,"ts":105.5,"pid":1,"tid":1},
@@ -105,7 +105,7 @@ fn flows_between_threads_are_messages() {
 }
 
 #[test]
-fn a_list_that_was_cut_off_is_read_as_far_as_it_goes() {
+fn truncated_json_array_is_imported_up_to_the_truncation() {
     let log = "[{\"node\":\"a\",\"clock\":{\"a\":1}},\n{\"node\":\"b\",\"clock\":{\"a\":1,\"b\":1}},\n{\"node\":\"b\",\"clo";
     let execution = super::only(log);
     assert_eq!((execution.trace.len(), execution.trace.messages()), (2, 1));
@@ -114,7 +114,7 @@ fn a_list_that_was_cut_off_is_read_as_far_as_it_goes() {
 }
 
 #[test]
-fn what_has_a_name_is_refused_by_it() {
+fn error_names_a_recognised_but_unsupported_format() {
     for (text, name) in [
         ("services:\n  web:\n    image: nginx\n    ports:\n      - \"80:80\"\n", "YAML"),
         ("- host: a\n  clock: {a: 1}\n- host: b\n  clock: {a: 1, b: 1}\n", "YAML"),
@@ -131,7 +131,7 @@ fn what_has_a_name_is_refused_by_it() {
 }
 
 #[test]
-fn arrows_say_which_way_a_message_goes() {
+fn message_direction_is_inferred_from_arrows_and_fields() {
     for log in [
         "[P1] L=1 send m1 -> P2\n[P2] L=2 recv m1 <- P1\n",
         "10:00:00.000 S0 -> S1 RequestVote id=1\n10:00:00.002 S1 <- S0 RequestVote id=1\n",

@@ -21,7 +21,7 @@ fn check(log: &str) {
 }
 
 #[test]
-fn tables_are_read_however_they_are_laid_out() {
+fn different_table_layouts_import_the_same_events() {
     for table in [
         // A column for each host.
         "| P1 | P2 |\n|----|----|\n| a (1,0) | b (1,1) |\n| d (2,2) | c (1,2) |\n",
@@ -41,7 +41,7 @@ fn tables_are_read_however_they_are_laid_out() {
 }
 
 #[test]
-fn lists_in_json_may_be_called_after_their_hosts() {
+fn json_event_lists_may_be_keyed_by_host() {
     check(
         r#"{"P1": [{"event":"a","clock":[1,0]},{"event":"d","clock":[2,2]}],
             "P2": [{"event":"b","clock":[1,1]},{"event":"c","clock":[1,2]}]}"#,

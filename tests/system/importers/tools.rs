@@ -22,7 +22,7 @@ fn refused(log: &str) -> String {
 }
 
 #[test]
-fn only_whoever_takes_part_in_messages_is_a_host() {
+fn hosts_are_inferred_from_senders_and_receivers() {
     let log = "Server listening on 8080\nann sent m1 to ben\nben received m1 from ann\nben sleeps\n";
     assert_eq!(told(log), ("ann m1, ben m1, ben sleeps".to_owned(), vec![(0, 1)]));
     assert_eq!(only(log).remarks.unread.lines, [(1, None)]);
@@ -70,13 +70,13 @@ fn only_whoever_takes_part_in_messages_is_a_host() {
 }
 
 #[test]
-fn names_are_the_same_however_their_accents_are_written() {
+fn composed_and_decomposed_accents_give_the_same_host() {
     let log = "Jos\u{e9} {\"Jos\u{e9}\":1}\nsends\nBen {\"Ben\":1,\"Jose\u{301}\":1}\nreceives\n";
     assert_eq!(told(log), ("Jos\u{e9} sends, Ben receives".to_owned(), vec![(0, 1)]));
 }
 
 #[test]
-fn loggers_put_their_own_words_before_a_line() {
+fn lines_with_logger_prefixes_are_imported() {
     let expected = ("ann m1, ben m1, ben m2, ann m2".to_owned(), vec![(0, 1), (2, 3)]);
     for before in ["INFO:HOST:", "INFO:root:HOST ", "12:00:01.200 | INFO     | __main__:send:42 - [HOST] "] {
         let line = |host: &str, text: &str| before.replace("HOST", host) + text + "\n";
@@ -89,7 +89,7 @@ fn loggers_put_their_own_words_before_a_line() {
 }
 
 #[test]
-fn arrows_say_whose_line_it_is() {
+fn host_of_a_line_is_inferred_from_its_arrow() {
     let expected = ("S0 Vote, S1 Vote".to_owned(), vec![(0, 1)]);
     for log in [
         "S0 -> S1 Vote\nS1 <- S0 Vote\n",
@@ -101,7 +101,7 @@ fn arrows_say_whose_line_it_is() {
 }
 
 #[test]
-fn a_line_for_both_ends_of_a_message_tells_no_receipt() {
+fn log_with_one_line_per_message_and_no_receives_is_rejected() {
     for log in [
         "10:00:01.100 alice -> proxy: INVITE\n10:00:01.150 proxy -> alice: 100 Trying\n10:00:01.151 proxy -> bob: INVITE\n",
         "    1   0.000000 10.0.0.1 → 10.0.0.2 TCP 74 51234 → 80 [SYN] Seq=0\n    2   0.000345 10.0.0.2 → 10.0.0.1 TCP 74 80 → 51234 [SYN, ACK]\n",
@@ -113,7 +113,7 @@ fn a_line_for_both_ends_of_a_message_tells_no_receipt() {
 }
 
 #[test]
-fn traced_queries_of_cassandra_have_their_messages() {
+fn cassandra_query_traces_are_imported_with_their_messages() {
     let log = include_str!("../../logs/cassandra.txt");
     let import = read(log);
     let trace = &import.executions[0].trace;
@@ -142,7 +142,7 @@ fn traced_queries_of_cassandra_have_their_messages() {
 }
 
 #[test]
-fn maelstrom_logs_and_draws_its_messages() {
+fn maelstrom_log_journal_and_svg_import_the_same_messages() {
     let expected = ("c5 echo, n1 echo, n1 echo_ok, c5 echo_ok".to_owned(), vec![(0, 1), (2, 3)]);
     let message = |id, src, dest, kind| {
         format!(
@@ -173,7 +173,7 @@ fn maelstrom_logs_and_draws_its_messages() {
 }
 
 #[test]
-fn a_message_comes_from_whoever_is_said_to_have_sent_it() {
+fn receive_is_matched_with_the_sender_that_it_names() {
     let log = "A sent m1 to B\nB received m1 from A\nB forwarded m1 to C\nC received m1 from B\n";
     assert_eq!(told(log), ("A m1, B m1, B m1, C m1".to_owned(), vec![(0, 1), (2, 3)]));
     // Delivering a message that was already received does not count as a second receive.
@@ -184,7 +184,7 @@ fn a_message_comes_from_whoever_is_said_to_have_sent_it() {
 }
 
 #[test]
-fn a_hosts_lines_keep_their_order() {
+fn line_order_is_preserved_within_each_host() {
     // The timestamps wrap around at midnight.
     let log = "23:59:59.900 p1 sent m1 to p2\n00:00:00.100 p2 received m1\n00:00:00.200 p2 sent m2 to p1\n00:00:00.400 p1 received m2\n";
     assert_eq!(told(log), ("p1 m1, p2 m1, p2 m2, p1 m2".to_owned(), vec![(0, 1), (2, 3)]));
@@ -194,7 +194,7 @@ fn a_hosts_lines_keep_their_order() {
 }
 
 #[test]
-fn runs_that_were_written_into_one_file_are_read_one_by_one() {
+fn concatenated_runs_are_imported_as_separate_executions() {
     let run =
         "alice {\"alice\":1}\nsends\nbob {\"bob\":1,\"alice\":1}\nreceives\nalice {\"alice\":2}\nwaits\n";
     let message = r#"{"node":"p1","event":"send","msg":"m1","to":"p2","ts":1}
@@ -216,7 +216,7 @@ fn runs_that_were_written_into_one_file_are_read_one_by_one() {
 }
 
 #[test]
-fn a_client_that_gave_up_was_not_answered() {
+fn client_span_that_ends_before_the_server_span_has_no_reply() {
     let span = |service: &str, id: u32, parent: &str, kind: &str, [begin, lasts]: [u32; 2]| {
         format!(
             "{{\"traceId\":\"1\",\"id\":\"{id}\"{parent},\"kind\":\"{kind}\",\"name\":\"{kind}\",\"timestamp\":17000000000{begin}000,\"duration\":{lasts}000,\
@@ -232,7 +232,7 @@ fn a_client_that_gave_up_was_not_answered() {
 }
 
 #[test]
-fn fields_stand_in_objects_of_many_names() {
+fn fields_are_found_in_nested_json_objects() {
     let expected = ("n1 m1, n2 m1".to_owned(), vec![(0, 1)]);
     for log in [
         r#"{"msg":"sending message","node":"n1","rpc":{"id":"m1","to":"n2"}}
@@ -247,7 +247,7 @@ fn fields_stand_in_objects_of_many_names() {
 }
 
 #[test]
-fn files_of_one_name_are_called_after_their_folders() {
+fn hosts_are_named_after_folders_when_file_names_are_equal() {
     let file = |name, text: &'static str| LogFile { name, bytes: text.as_bytes() };
     let files =
         [file("logs/ann/app.log", "sent m1 to ben\n"), file("logs/ben/app.log", "received m1 from ann\n")];
@@ -259,7 +259,7 @@ fn files_of_one_name_are_called_after_their_folders() {
 }
 
 #[test]
-fn an_id_for_a_whole_piece_of_work_tells_no_causes() {
+fn log_with_only_correlation_ids_is_rejected() {
     let log = "{\"service\":\"a\",\"correlation_id\":\"c\",\"message\":\"loads\"}\n{\"service\":\"b\",\"correlation_id\":\"c\",\"message\":\"done\"}\n";
     let why = refused(log);
     assert!(why.contains("tells what belongs together"), "{why}");
@@ -270,7 +270,7 @@ fn an_id_for_a_whole_piece_of_work_tells_no_causes() {
 }
 
 #[test]
-fn one_number_for_each_process_is_no_vector_clock() {
+fn tlc_counter_per_process_is_not_taken_for_a_vector_clock() {
     let state = |number: u32, action: &str, clock: &str| {
         format!("State {number}: <{action}>\n/\\ clock = {clock}\n\n")
     };
@@ -289,7 +289,7 @@ fn one_number_for_each_process_is_no_vector_clock() {
 }
 
 #[test]
-fn what_an_action_is_about_need_not_be_its_process() {
+fn tlc_action_argument_is_not_assumed_to_be_the_process() {
     let why = refused(
         "State 1: <Initial predicate>\n/\\ prepared = {}\n\n\
          State 2: <TMRcvPrepared(r1) line 50, col 3 to line 55, col 45 of module TwoPhase>\n/\\ prepared = {r1}\n",
@@ -298,13 +298,13 @@ fn what_an_action_is_about_need_not_be_its_process() {
 }
 
 #[test]
-fn several_clocks_on_a_line_are_no_event() {
+fn log_with_several_clocks_per_line_is_rejected() {
     let why = refused("P1: (1,0) (2,0) (3,2)\nP2: (2,1) (2,2)\n");
     assert!(why.contains("several clocks"), "{why}");
 }
 
 #[test]
-fn spans_are_read_as_rust_and_cpp_print_them() {
+fn rust_and_cpp_console_spans_are_imported() {
     let rust = include_str!("../../logs/console-rust.txt");
     for log in [rust, &rust.replace('\t', "    "), include_str!("../../logs/console-cpp.txt")] {
         let events = "shop buy, store get, store get ends, shop buy ends";
@@ -316,7 +316,7 @@ fn spans_are_read_as_rust_and_cpp_print_them() {
 }
 
 #[test]
-fn a_question_and_its_answer_are_found_as_students_print_them() {
+fn request_and_reply_are_found_in_student_log_formats() {
     for log in [
         // The same numbers are used for messages and for hosts.
         "Process 1 sent message 1 to process 2\nProcess 2 received message 1 from process 1\n\
@@ -339,7 +339,7 @@ fn a_question_and_its_answer_are_found_as_students_print_them() {
 }
 
 #[test]
-fn nobody_takes_the_place_of_a_process_that_is_missing() {
+fn vector_entry_of_a_missing_process_is_not_given_to_another_host() {
     let log = "bob [2, 1, 0] hears\nbob [2, 2, 0] asks\ncarol [2, 2, 2] hears\nbob [2, 3, 0] ends\n";
     let found = super::report(log);
     assert_eq!((found.ordered_pairs, found.errors), (5, Vec::new()));
@@ -348,7 +348,7 @@ fn nobody_takes_the_place_of_a_process_that_is_missing() {
 }
 
 #[test]
-fn the_entry_that_changes_names_the_process_of_a_step_of_tlc() {
+fn process_of_a_tlc_step_is_inferred_from_the_changed_entry() {
     let mut options = Options::default();
     options.fields.host = Some("pc".to_owned());
     for (form, hosts) in [("(p :> X @@ q :> Y)", ["q", "p"]), ("<<X, Y>>", ["2", "1"])] {

@@ -132,7 +132,7 @@ fn causes(event: &Value) -> Vec<usize> {
 }
 
 #[test]
-fn the_head_says_what_the_run_is_a_function_of() {
+fn export_includes_the_scene_seed_settings_and_tape() {
     let engine = run(&acts());
     let object = export(&engine);
     assert_eq!(object["format"], 1);
@@ -161,7 +161,7 @@ fn the_head_says_what_the_run_is_a_function_of() {
 }
 
 #[test]
-fn stamps_agree_with_a_walk_over_the_causes() {
+fn exported_timestamps_match_a_traversal_of_the_causes() {
     let object = export(&run(&acts()));
     let events = rows(&object, "events");
     assert!(events.len() > 50, "{} events", events.len());
@@ -196,7 +196,7 @@ fn stamps_agree_with_a_walk_over_the_causes() {
 }
 
 #[test]
-fn messages_tell_their_whole_story() {
+fn exported_messages_include_their_events_state_and_fate() {
     let engine = run(&acts());
     let object = export(&engine);
     let events = rows(&object, "events");
@@ -236,7 +236,7 @@ fn messages_tell_their_whole_story() {
 }
 
 #[test]
-fn spans_say_what_held_and_for_how_long() {
+fn exported_spans_include_their_kind_subject_and_end() {
     let object = export(&run(&acts()));
     let spans: Vec<(&str, &str, bool)> = rows(&object, "spans")
         .iter()
@@ -258,7 +258,7 @@ fn spans_say_what_held_and_for_how_long() {
 }
 
 #[test]
-fn operations_and_beliefs_have_rows_of_their_own() {
+fn operations_and_beliefs_are_exported_and_reimported() {
     let object = export(&run(&acts()));
     let at = 500_000;
     let write = json!({
@@ -284,7 +284,7 @@ fn operations_and_beliefs_have_rows_of_their_own() {
 }
 
 #[test]
-fn numbers_keep_every_digit_in_javascript() {
+fn exported_numbers_are_exactly_representable_in_javascript() {
     fn check(value: &Value) {
         match value {
             Value::Number(number) => {
@@ -303,7 +303,7 @@ fn numbers_keep_every_digit_in_javascript() {
 }
 
 #[test]
-fn what_the_pipe_says_is_passed_on() {
+fn export_propagates_write_errors() {
     struct Closed;
     impl std::io::Write for Closed {
         fn write(&mut self, _: &[u8]) -> std::io::Result<usize> {

@@ -35,7 +35,7 @@ pub(super) fn assert_same(one: &Trace, other: &Trace, what: &str) {
 }
 
 #[test]
-fn logs_of_every_format_come_through_unchanged() {
+fn worker_import_matches_direct_import_for_every_format() {
     let several = "--- one ---\na {\"a\":1}\nx\n--- two ---\nb {\"b\":1}\ny\n";
     let delimited = Options { delimiter: Some("^--- (?<trace>\\S*) ---$".to_owned()), ..Options::default() };
     let story =
@@ -59,7 +59,7 @@ fn logs_of_every_format_come_through_unchanged() {
 }
 
 #[test]
-fn what_cannot_be_read_is_refused_in_the_same_words() {
+fn worker_returns_the_same_error_as_a_direct_import() {
     let fields = Fields { host: Some("node".to_owned()), ..Fields::default() };
     let options = Options { parser: Some("(?<host>a)(?=b)".to_owned()), fields, ..Options::default() };
     let Some(Answer::Log(Err(why))) = through("a", &options) else { panic!("look-ahead") };
@@ -67,7 +67,7 @@ fn what_cannot_be_read_is_refused_in_the_same_words() {
 }
 
 #[test]
-fn figures_and_their_mistakes_come_through() {
+fn worker_returns_parsed_figures_and_syntax_errors() {
     let text = "title T\na -> b +1 +4: twice & b -> a: x\na -x b by storm: gone\nwait 3\nb pauses\nwait\nb resumes\nb crashes";
     let direct = notation::read(text).expect("a figure");
     let asked = ask(&Ask::Figure);
@@ -82,7 +82,7 @@ fn figures_and_their_mistakes_come_through() {
 }
 
 #[test]
-fn bytes_that_were_cut_off_are_no_answer() {
+fn truncated_replies_and_invalid_requests_are_rejected() {
     let bytes =
         answer(&ask(&Ask::Log(Box::default(), vec![(String::new(), TROUBLES.len())])), TROUBLES.as_bytes());
     assert!(unpack(&bytes).is_some());

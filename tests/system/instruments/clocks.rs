@@ -45,7 +45,7 @@ fn assert_ordered(instrument: &Instrument, is_phone: bool) {
 }
 
 #[test]
-fn a_step_s_stamps_are_its_clocks_readings_and_lie_on_their_rulers() {
+fn timestamps_match_the_clock_readings_and_align_with_their_rulers() {
     let writes = &[("G1", "write 11"), ("G2", "write 12")][..];
     let commands = &[("G1", "wheels off"), ("G2", "turn")][..];
     let exchange =
@@ -108,7 +108,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 40, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn rulers_stamps_and_verdicts_follow_the_dials_also_after_going_back(
+    fn rulers_timestamps_and_verdicts_match_the_dials_even_after_rewinding(
         seed: u32, ahead in 0..=60_i64, drift in -30..=20_i64, jump in -60..=60_i64,
     ) {
         let mut model = lab(seed, [ahead, drift, jump]);
@@ -161,7 +161,7 @@ fn assert_follows(mut model: Model, nth: usize, share: f64, by: f64) {
 }
 
 #[test]
-fn a_drag_moves_a_ruler_by_as_many_pixels() {
+fn ruler_moves_by_the_dragged_distance() {
     for by in [-50.0, -130.0] {
         for (lesson, step) in [
             ("frozen/last-write-wins", "drag-clock"),
@@ -180,7 +180,7 @@ fn a_drag_moves_a_ruler_by_as_many_pixels() {
 }
 
 #[test]
-fn the_write_is_lost_once_the_ruler_is_dragged_past_the_20_ms_between_the_writes() {
+fn write_is_lost_once_the_clock_offset_exceeds_the_gap_between_writes() {
     let mut model = asked("frozen/last-write-wins", "drag-clock");
     for presses in 1..=11 {
         let handle = shown(&model, PHONE).handles.remove(0);
@@ -191,7 +191,7 @@ fn the_write_is_lost_once_the_ruler_is_dragged_past_the_20_ms_between_the_writes
 }
 
 #[test]
-fn no_clock_keeps_both_of_two_concurrent_writes_but_version_vectors_do() {
+fn only_version_vectors_keep_both_concurrent_writes() {
     let mut model = asked("2acc4a78/last-write-wins", "keep-both");
     for (dial, value, expected, tank) in [
         ("ahead", 60_000_000, ["✓ kept", "✕ lost"], "Tank overflows"),
@@ -210,7 +210,7 @@ fn no_clock_keeps_both_of_two_concurrent_writes_but_version_vectors_do() {
 }
 
 #[test]
-fn the_vectors_on_screen_explain_what_the_store_keeps() {
+fn version_vectors_are_shown_with_the_writes_that_the_store_keeps() {
     let words = |model: &Model, class| {
         Vec::from_iter(texts(&shown(model, DESKTOP).drawing, class).into_iter().map(|(text, _)| text))
     };
@@ -223,7 +223,7 @@ fn the_vectors_on_screen_explain_what_the_store_keeps() {
 }
 
 #[test]
-fn an_offset_outside_the_four_stamps_makes_a_journey_negative() {
+fn offset_outside_the_ntp_bounds_shows_a_negative_latency() {
     let mut model = solved("frozen/ntp", "range");
     assert_eq!(values(&shown(&model, DESKTOP), "offset"), [400.0, 200.0, 300.0]);
     for (offset, journeys) in [(250, [150.0, 50.0]), (450, [-50.0, 250.0]), (190, [210.0, -10.0])] {
@@ -234,7 +234,7 @@ fn an_offset_outside_the_four_stamps_makes_a_journey_negative() {
 }
 
 #[test]
-fn nothing_gives_away_an_open_question() {
+fn clocks_do_not_reveal_the_answer_to_an_open_question() {
     for (lesson, step, class, answer) in [
         ("frozen/last-write-wins", "lost-write", "verdict", "✕ lost"),
         ("frozen/stopwatch", "ping", "result", "−970"),
@@ -255,7 +255,7 @@ fn nothing_gives_away_an_open_question() {
 }
 
 #[test]
-fn the_call_is_drawn_between_the_two_people_and_between_the_two_commands() {
+fn phone_call_is_drawn_between_the_callers_and_between_their_commands() {
     let drawing = shown(&solved("phone-call", "clock-ahead"), DESKTOP).drawing;
     let at = |class, words: &str| {
         texts(&drawing, class).into_iter().find(|(text, _)| text == words).expect("it is drawn").1.middle()

@@ -32,7 +32,7 @@ fn tap(model: &mut Model, name: &str) {
 }
 
 #[test]
-fn crowns_and_cells_are_those_of_the_servers_at_every_turn() {
+fn drawn_leaders_and_log_entries_match_the_servers_at_every_turn() {
     for step in ["commit", "lose-write", "crown-orion"] {
         let mut model = solved("raft", step);
         for _ in 0..model.position().turn {
@@ -52,7 +52,7 @@ fn crowns_and_cells_are_those_of_the_servers_at_every_turn() {
 }
 
 #[test]
-fn goals_are_solved_by_their_last_tap_and_no_earlier() {
+fn goals_are_reached_only_after_the_last_tap_of_the_solution() {
     let commits = ["Vega", "Lyra", "Orion"].map(|name| format!("“commit” from Coordinator to {name}"));
     let cases: [(&str, &str, &[&str]); 9] = [
         ("antarctica", "elect-in-time", &["Time out: Lyra", "Time out: Draco"]),
@@ -80,7 +80,7 @@ fn goals_are_solved_by_their_last_tap_and_no_earlier() {
 }
 
 #[test]
-fn a_client_shows_what_became_of_its_write() {
+fn client_shows_the_outcome_of_its_write() {
     assert_eq!(words(&solved("raft", "two-leaders"), "cluster-answer"), ["waiting…", "✓ x=3 saved"]);
     assert_eq!(words(&solved("raft", "lose-write"), "cluster-answer"), ["x=2 not saved", "✓ x=3 saved"]);
 }
@@ -100,7 +100,7 @@ fn satellites_collide_only_when_their_decisions_differ() {
 }
 
 #[test]
-fn satellites_that_start_together_keep_their_places_while_one_asks() {
+fn satellites_do_not_move_while_one_asks_for_the_decision() {
     let mut model = asked("in-doubt", "trap");
     let places = |model: &Model| Vec::from_iter(shown(model, DESKTOP).targets[..4].iter().map(|it| it.area));
     let before = places(&model);
@@ -112,7 +112,7 @@ fn satellites_that_start_together_keep_their_places_while_one_asks() {
 }
 
 #[test]
-fn the_large_world_s_walls_stand_on_the_cut_links_only() {
+fn partitions_are_drawn_only_on_cut_links() {
     let parts = |model: &Model| ["node-card", "pipe", "partition"].map(|class| count(model, class));
     assert_eq!(parts(&asked("raft", "lose-write")), [5, 5, 2]);
     assert_eq!(parts(&solved("raft", "lose-write")), [5, 5, 0]);
@@ -123,7 +123,7 @@ fn free(is_calm: bool) -> Model {
 }
 
 #[test]
-fn the_free_cluster_splits_the_vote_when_all_time_out_and_then_recovers() {
+fn cluster_recovers_from_a_split_vote_after_all_servers_time_out() {
     let mut model = free(true);
     press(&mut model, "Time out all");
     assert_eq!(words(&model, "cluster-split"), ["split vote"]);
@@ -135,7 +135,7 @@ fn the_free_cluster_splits_the_vote_when_all_time_out_and_then_recovers() {
 }
 
 #[test]
-fn a_leader_tells_the_copies_that_exist_from_those_that_it_knows_of() {
+fn leader_shows_actual_and_acknowledged_replica_counts() {
     let mut model = free(false);
     press(&mut model, "Write");
     wait_for(&mut model, 30);
@@ -143,7 +143,7 @@ fn a_leader_tells_the_copies_that_exist_from_those_that_it_knows_of() {
 }
 
 #[test]
-fn the_free_cluster_names_two_leaders_until_the_links_are_healed() {
+fn cluster_shows_two_leaders_until_the_partition_heals() {
     let mut model = free(true);
     press(&mut model, "Cut it off");
     wait_for(&mut model, 2_000);
@@ -154,7 +154,7 @@ fn the_free_cluster_names_two_leaders_until_the_links_are_healed() {
 }
 
 #[test]
-fn in_the_free_cluster_a_vote_takes_a_second_and_shows_its_fields() {
+fn vote_request_plays_in_slow_motion_and_shows_its_fields() {
     let mut model = free(false);
     press(&mut model, "Time out all");
     let before = model.shown_now();
@@ -172,7 +172,7 @@ fn in_the_free_cluster_a_vote_takes_a_second_and_shows_its_fields() {
 }
 
 #[test]
-fn whole_logs_keep_off_each_other_and_the_servers_in_every_setting() {
+fn log_cells_do_not_overlap_each_other_or_the_servers() {
     for set in ["nodes = 3", "nodes = 5", "nodes = 7; raft.clients = two", "logs = figure-7"] {
         let mut model =
             open("cluster.md", &CLUSTER_LESSON.replace("set: ", &format!("set: raft.{set}; ")), true);

@@ -74,7 +74,7 @@ fn check(model: &Model, hidden: &[&str]) {
 }
 
 #[test]
-fn of_the_three_moves_only_the_right_answer_mends_the_recorded_cut() {
+fn only_the_correct_drag_makes_the_recorded_cut_consistent() {
     for (pixels, sum) in
         [([120.0, 0.0, 0.0], "= 300 kg"), ([0.0, 900.0, 0.0], "= 330 kg"), ([0.0, 0.0, -900.0], "= 370 kg")]
     {
@@ -90,7 +90,7 @@ fn of_the_three_moves_only_the_right_answer_mends_the_recorded_cut() {
 }
 
 #[test]
-fn each_step_begins_at_the_cut_and_the_sum_that_the_stations_wrote_down() {
+fn each_step_starts_with_the_recorded_cut_and_sum() {
     assert!(says(&shown(&asked("frozen/audit", "noon"), DESKTOP), "Sum = ?"), "it is the question");
     for step in ["noon", "marker", "slow-marker", "mend-the-cut", "when"] {
         let model = solved("frozen/audit", step);
@@ -110,7 +110,7 @@ fn each_step_begins_at_the_cut_and_the_sum_that_the_stations_wrote_down() {
 }
 
 #[test]
-fn no_line_joins_the_lanes_until_the_markers_have_arrived() {
+fn cut_line_is_hidden_until_the_markers_arrive() {
     let has_line = |model: &Model| {
         let drawing = shown(model, PHONE).drawing;
         let mut past = drawing.layers.iter().flatten().filter(|it| it.class == "past");
@@ -121,7 +121,7 @@ fn no_line_joins_the_lanes_until_the_markers_have_arrived() {
 }
 
 #[test]
-fn a_log_and_a_run_with_a_crash_show_consistency_alone() {
+fn imported_logs_and_crashed_runs_show_consistency_without_amounts() {
     let mut model = Model::new(scenes::find("audit").expect("a scene"));
     model.update(Msg::Seek(12));
     model.update(Msg::Act(Act::Crash(NodeId(1))));
@@ -143,7 +143,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 60, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn a_consistent_cut_keeps_the_sum_and_the_orphans_are_red_also_after_going_back(
+    fn random_cuts_show_correct_sums_and_orphans_even_after_rewinding(
         seed in 0..1_000_u32,
         markers in 0..2_i64,
         back in 0..20_u64,
@@ -167,7 +167,7 @@ proptest! {
     }
 
     #[test]
-    fn the_same_holds_for_any_cut_of_the_steps(pixels in vec(-900.0..900.0_f64, 3), step in 0..4_usize) {
+    fn random_cuts_in_lesson_steps_show_correct_sums_and_orphans(pixels in vec(-900.0..900.0_f64, 3), step in 0..4_usize) {
         let mut model = solved("frozen/audit", ["marker", "slow-marker", "mend-the-cut", "when"][step]);
         drag(&mut model, &pixels);
         check(&model, if step < 2 { &["report"] } else { &["marker", "report"] });
