@@ -1,4 +1,4 @@
-//! A game on a board: its course from the healthy run to the cure, its address, and the laws of its picture.
+//! Tests puzzle games from the fault-free run to the fix, including their URLs and picture layout.
 
 use lightcone::app::lesson_file;
 use lightcone::diagram::board::{BoardPicture, BoardView};
@@ -14,10 +14,11 @@ use lightcone_course::lesson::syllabus::puzzle_sets;
 use crate::players::flaws::{Rules, Survey, hard_to_hit};
 use crate::players::pictures::texts;
 
-/// The picture's room on a desk and on a phone.
+/// The space available for the picture on a desktop and on a phone, in pixels.
 const ROOMS: [(f64, f64); 2] = [(1010.0, 640.0), (376.0, 380.0)];
 
-/// The cards that each puzzle's shortest win frames. The harm is drawn large at the last.
+/// The nodes that are expected to be highlighted after each puzzle's shortest win. The failure is drawn large
+/// at the last one.
 const FRAMED: [&str; 20] = [
     "oven: Ann Oven",
     "chat: Cy",
@@ -41,7 +42,7 @@ const FRAMED: [&str; 20] = [
     "orders: Ann Oven",
 ];
 
-/// Five nodes, of which the first gets eight messages at once, and answers each.
+/// A five-node program whose first node receives eight messages at once and replies to each.
 const CROWD: &str = "// nodes: Hub, Ann, Bob, Cy, Dee
 #[derive(Clone, Copy)]
 enum Message { Request(u8), Answer(u8) }
@@ -82,10 +83,11 @@ pub fn settle(game: &mut Game) {
     }
 }
 
-/// Taps what the hints mark until the program breaks, and calls `look` after each move. Returns what the last tap gave.
+/// Plays the hinted moves until the program fails, calling `look` after each. Returns the winning moves, if
+/// the last move reports a win.
 pub fn follow_hints(game: &mut Game, look: &mut dyn FnMut(&Game)) -> Option<Vec<Move>> {
     let mut won = None;
-    // The first is the idea.
+    // The first hint gives the general idea, not a move.
     game.update(GameMsg::Hint);
     while game.board().harm().is_none() {
         game.update(GameMsg::Hint);
@@ -101,7 +103,7 @@ pub fn follow_hints(game: &mut Game, look: &mut dyn FnMut(&Game)) -> Option<Vec<
     won
 }
 
-/// Has a board's picture and targets checked in each room.
+/// Checks the layout and tap targets of a board's picture at desktop and phone sizes.
 pub fn survey_board(survey: &mut Survey, id: &str, view: &BoardView) {
     for ((width, height), name) in ROOMS.into_iter().zip(["wide", "phone"]) {
         let picture =
@@ -115,7 +117,8 @@ pub fn survey_board(survey: &mut Survey, id: &str, view: &BoardView) {
     }
 }
 
-/// What waits in a room, by its key, with its place from the corner at which the cards end.
+/// Returns the key and position of each pending item in a picture of the given size. Positions are measured
+/// from the bottom-right corner.
 fn seats(game: &Game, (width, height): (f64, f64)) -> Vec<(String, Point)> {
     let shown = game.shown();
     let BoardPicture { front, waiting, .. } = shown.view.picture(width, height);
@@ -164,7 +167,7 @@ fn hints_win_every_puzzle_at_par_and_each_cure_gets_its_verdict_in_a_legible_pic
         game.update(GameMsg::Stamps(Stamps::Vector));
         look(&game);
         game.update(GameMsg::Stamps(Stamps::Hidden));
-        // `duels.rs` plays the cures of the slots.
+        // `duels.rs` covers the fixes that are assembled from slots.
         for (nth, cure) in spec
             .cures
             .iter()

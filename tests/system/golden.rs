@@ -1,5 +1,5 @@
-//! Golden files of pictures. They keep words and verdicts; where things stand is held by laws, so that a shift by a pixel
-//! changes no file.
+//! Golden-file tests for pictures. The files record only text and meaning. Positions are checked by layout
+//! invariants instead, so a shift of one pixel changes no file.
 
 use std::fmt::Write as _;
 
@@ -7,11 +7,12 @@ use expect_test::expect_file;
 use lightcone::diagram::shape::{Drawing, Figure, Shape};
 use lightcone::diagram::{Theme, parts, svg};
 
-/// Compares what a drawing says with `tests/golden/pictures/NAME.txt`, and holds that its parts are inside and uncovered.
+/// Compares a drawing's text with `tests/golden/pictures/NAME.txt`, and asserts that no element is out of
+/// bounds or covered.
 pub fn check(name: &str, drawing: &Drawing) {
     let [light, dark] = [Theme::Light, Theme::Dark].map(|theme| svg::write(drawing, theme));
     assert_ne!(light, dark, "{name}");
-    // For people: `LIGHTCONE_PICTURES=folder` writes each picture there.
+    // Set `LIGHTCONE_PICTURES` to a folder to save each picture for inspection.
     if let Ok(folder) = std::env::var("LIGHTCONE_PICTURES") {
         std::fs::write(format!("{folder}/{name}.svg"), &light).expect("the folder is there");
     }
@@ -29,7 +30,7 @@ pub fn check(name: &str, drawing: &Drawing) {
     assert_eq!(hidden(drawing), [""; 0], "{name}");
 }
 
-/// One sentence for each part that reaches out of the drawing, or of which more than a third is covered.
+/// Describes each element that extends outside the drawing or is more than one third covered.
 pub fn hidden(drawing: &Drawing) -> Vec<String> {
     let mut found = Vec::new();
     for part in parts::of(drawing) {
@@ -47,7 +48,7 @@ pub fn hidden(drawing: &Drawing) -> Vec<String> {
     found
 }
 
-/// Each distinct item once, in the order of first appearance, with `×n` where it is repeated.
+/// Deduplicates `items` in order of first appearance, appending `×n` to those that occur more than once.
 pub fn counted(items: impl Iterator<Item = String>) -> Vec<String> {
     let mut all: Vec<(String, usize)> = Vec::new();
     for item in items {
@@ -59,7 +60,8 @@ pub fn counted(items: impl Iterator<Item = String>) -> Vec<String> {
     all.into_iter().map(|(item, count)| if count == 1 { item } else { format!("{item} ×{count}") }).collect()
 }
 
-/// What a figure is, the meaning of its colour, its spoken name and its written texts.
+/// Formats a figure as one line of a golden file: its class, kind, colour role, accessible name and visible
+/// text.
 fn line(figure: &Figure) -> String {
     let written = texts(figure).map(|text| format!("“{text}”"));
     let kind = [

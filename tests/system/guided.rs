@@ -1,4 +1,4 @@
-//! The guided form without a browser: every lesson is played to its end through what its steps offer.
+//! Tests guided lessons without a browser, playing each to its end with the controls that its steps offer.
 
 use lightcone::analysis::history::Level;
 use lightcone::app;
@@ -9,7 +9,7 @@ use lightcone::scenes::{self, Scene};
 
 use crate::lessons::pictures::learner;
 
-/// How long a frame is.
+/// The duration of one animation frame.
 const FRAME: Duration = Duration::millis(16);
 
 fn lesson(scene: &'static Scene) -> Option<Lesson> {
@@ -18,7 +18,7 @@ fn lesson(scene: &'static Scene) -> Option<Lesson> {
     Lesson::parse(&name, &text, scene).ok()
 }
 
-/// A learner at the beginning of a lesson.
+/// Returns a model at the start of the scene's lesson, or `None` if the lesson does not parse.
 fn begun(scene: &'static Scene) -> Option<Model> {
     let lesson = lesson(scene)?;
     let mut model = Model::new(scene);
@@ -27,7 +27,7 @@ fn begun(scene: &'static Scene) -> Option<Model> {
     Some(model)
 }
 
-/// Lets time pass until nothing moves, and says how much did.
+/// Advances frame by frame until playback stops, and returns the elapsed time.
 pub fn watch(model: &mut Model) -> Duration {
     let mut passed = Duration::ZERO;
     while model.is_moving() {
@@ -38,7 +38,7 @@ pub fn watch(model: &mut Model) -> Duration {
     passed
 }
 
-/// Makes the changes of a solution by hand.
+/// Applies the settings and actions of `solution` through the UI, as a learner would.
 pub fn solve(model: &mut Model, solution: &scenes::RunSpec) {
     for (dial, value) in &solution.settings().dials {
         model.update(Msg::Dial(dial.clone(), *value));
@@ -54,7 +54,7 @@ pub fn solve(model: &mut Model, solution: &scenes::RunSpec) {
         model.update(Msg::Seek(action.after_turn));
         model.update(Msg::Act(action.act.clone()));
     }
-    // Who has done something to a message in a played step goes on by the same button.
+    // In a turn-based step, the learner keeps pressing the step's button after acting on a message.
     watch(model);
     while model.guide().phase == Phase::Asked && model.beat().is_some() && !model.is_played_out() {
         model.update(Msg::Guide(LessonMsg::Commit));
@@ -62,7 +62,8 @@ pub fn solve(model: &mut Model, solution: &scenes::RunSpec) {
     }
 }
 
-/// Gives the right answer by the means that the page offers, presses Next at once, and begins the step again.
+/// Answers correctly, presses Next immediately and restarts the step. Asserts that the answer still earned
+/// its point.
 fn answer_and_leave(model: &mut Model, name: &str) {
     let (view, id) = (screen::step(model).expect("a step"), model.guide().step_id().to_owned());
     let choices = &model.guide().present().expect("a step").choices;
@@ -134,7 +135,7 @@ fn every_lesson_is_played_to_its_end_through_its_steps() {
                 let is_selected = matches!(model.view.selection, Selection::Event(_));
                 assert_eq!(is_selected, moment.look.select.is_some(), "{name}");
             }
-            // Steps differ in their nodes, and all of them are kept.
+            // Steps have different nodes, and the session must be restorable after each one.
             let restored = app::restore(&app::save(&model));
             assert_eq!(restored.err(), None, "{name}: whoever comes back finds it as it was");
         }
@@ -194,7 +195,7 @@ fn whoever_opens_a_shared_game_goes_on_where_it_stands() {
     other.update(Msg::Guide(LessonMsg::Step(crate::course::place("released/undecided", "adversary"))));
     assert!(score.is_some() && other.position() == model.position(), "{score:?}");
     assert_eq!((screen::score(&other), other.guide().phase), (score, Phase::Asked));
-    // Only once: whoever comes back to the step begins it.
+    // The shared position applies only once: reopening the step restarts it.
     other.update(Msg::Guide(LessonMsg::Step(crate::course::place("released/undecided", "adversary"))));
     assert!(other.position() < model.position());
 }
@@ -342,7 +343,8 @@ fn the_picture_of_a_question_gives_no_verdict_and_that_of_a_task_shows_what_to_m
     assert!(model.lesson_overlays().contains(&"bands"));
 }
 
-/// Asks all of a step's questions, and answers each with the answer at this place.
+/// Answers every question of the step's quiz with the choice at index `answer`, and returns the number of
+/// questions.
 fn quizzed(model: &mut Model, answer: usize) -> usize {
     let seen: Vec<_> = model.trace().events().collect();
     let mut asked = 0;
@@ -419,7 +421,7 @@ fn a_quiz_asks_about_the_run_on_screen_and_leaves_it_as_it_was() {
         let (view, hash) = (model.view.clone(), model.trace().hash());
         assert_eq!(quizzed(&mut model, 0), questions, "{id}");
         assert_eq!((&model.view, model.trace().hash()), (&view, hash));
-        // Another place of the run is another question.
+        // Moving to another position in the run dismisses the question.
         model.update(Msg::Quiz(Quizzing::Ask(model.trace().events().collect())));
         assert!(screen::quiz(&model).is_some());
         model.update(Msg::StepBack);
@@ -427,7 +429,7 @@ fn a_quiz_asks_about_the_run_on_screen_and_leaves_it_as_it_was() {
     }
 }
 
-/// A learner who has just opened a step, with motion.
+/// Opens a step of the released `promises` lesson with animations enabled.
 fn in_released_promises(step: &str) -> Model {
     let mut model = learner("d223fa9d/promises");
     model.update(Msg::Guide(LessonMsg::Calm(false)));
@@ -485,7 +487,7 @@ fn in_the_lab_a_task_is_solved_when_that_has_happened_and_no_more_after_a_reset(
     }
 }
 
-/// What a learner sees of a step: its text, its run with the position, the caption, and what the hand-in would hold.
+/// Returns a comparable snapshot of the current step: its text, run, position, caption and hand-in evidence.
 pub fn seen(model: &Model) -> impl PartialEq + std::fmt::Debug + use<> {
     let (view, spec) = (screen::step(model).expect("a step"), model.spec());
     let evidence = model.guide().progress.evidence(model.lesson_id(), model.guide().step_id()).to_owned();

@@ -1,4 +1,5 @@
-//! Hand-ins without a browser: the evidence that lessons leave, what the grader makes of it, merging and packing.
+//! Tests hand-ins (files of a learner's work) without a browser: recording answers, grading, merging and
+//! packing.
 
 mod backup;
 mod editions;
@@ -22,11 +23,11 @@ use lightcone::sim::{Act, Action, Codec};
 use crate::course::lesson;
 use crate::guided::{solve, watch};
 
-/// The built-in course, which takes a second to read.
+/// The lessons of the built-in course, cached because parsing them takes a second.
 static COURSE: LazyLock<Vec<StagedLesson>> =
     LazyLock::new(|| syllabus::topics().map(|topic| lesson(topic.id)).collect());
 
-/// A lesson as it was released, so that edits of the course leave these tests alone.
+/// Loads the released version of a lesson, so that edits to the course do not affect these tests.
 fn released(id: &str) -> StagedLesson {
     lesson(&format!("released/{id}"))
 }
@@ -136,7 +137,7 @@ fn the_whole_course_earns_every_point_and_fits_into_suspend_data() {
     let table = std::env::current_dir().expect("a folder").join("src/app/hand_in/points.txt");
     expect_test::expect_file![table].assert_eq(&points);
 
-    // First and last answers that follow no pattern compress worst.
+    // Random first and last answers are the worst case for compression.
     let (mut erring, mut state) = (String::new(), 1_u64);
     let mut draw = |below: u64| {
         state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
@@ -156,14 +157,14 @@ fn the_whole_course_earns_every_point_and_fits_into_suspend_data() {
         };
     }
     let erring = HandIn::read(&erring).expect("a hand-in");
-    // The launch page keeps 13 characters for the attempt's id.
+    // The launch page reserves 13 characters for the attempt ID.
     let again = HandIn::unpack(&erring.clone().pack(4_096 - 13).expect("it fits")).expect("it unpacks");
     for Mark { lesson, id, .. } in &row.marks {
         assert_eq!(again.progress.store(lesson), erring.progress.store(lesson));
         assert_eq!(again.progress.first_answer(lesson, id), erring.progress.first_answer(lesson, id), "{id}");
     }
 
-    // Long runs and programs give way, and every mark and point stays.
+    // Long runs and programs are dropped to fit the limit, but every mark and point is kept.
     let code = (0..900).map(|nth| format!("| let a{nth} = {};\n", nth * nth)).collect::<String>();
     let long = all.write().replace("acts=", "acts=Kq3ZvB81xTn0pLwe");
     let long = long.replace("\nend\n", &format!("\nprogram lease solved\ndraft\n{code}end\n"));
@@ -319,7 +320,7 @@ fn text_after_the_end_is_ignored_unless_it_is_more_work() {
     ] {
         assert_eq!(HandIn::read(&format!("{text}\n{signature}")).as_ref(), Ok(&whole), "{signature}");
     }
-    // A mail program can wrap a line of code so that `end` stands alone.
+    // A mail client may wrap a line of code so that `end` is on a line of its own.
     for more in [text.replace("| a\n", "| a\nend\n"), format!("{text}Regards\nlightcone-hand-in 1\nname Bob")]
     {
         assert!(HandIn::read(&more).expect_err(&more).contains("damaged"));

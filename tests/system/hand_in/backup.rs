@@ -1,4 +1,5 @@
-//! The work in a hand-in that earns no points: what is carried, how it merges, and what a damaged or large one costs.
+//! Tests the backup of ungraded work in a hand-in: what it includes, how it merges, and how damaged or
+//! oversized backups are handled.
 
 use std::collections::BTreeMap;
 
@@ -52,7 +53,8 @@ fn saved(of: &Browser) -> String {
     work.write()
 }
 
-/// The browser after a restore. A second one must change nothing.
+/// Restores the backup in `text` into the storage `own` and returns the result. Asserts that restoring twice
+/// changes nothing more.
 fn restored(mut own: Browser, text: &str) -> Browser {
     let backup = HandIn::read(text).expect("a hand-in").backup;
     backup.restore(&mut own, NOW);
@@ -90,7 +92,8 @@ fn an_empty_browser_gets_all_work_and_no_setting_or_teachers_draft() {
     assert_eq!(restored(Browser::default(), &as_mail), browser(&WORK));
 }
 
-/// Released graders refuse a newer version, and after `end` only another `end` or another hand-in.
+/// Released graders reject a newer format version. After the `end` line, they reject only a second `end` or
+/// another hand-in header.
 #[test]
 fn the_backup_changes_nothing_that_a_released_grader_reads() {
     let text = saved(&browser(&WORK));

@@ -1,4 +1,5 @@
-//! Editions of lessons: the released ones, and which of them counts in the page. `cli::grade` has the grader's side.
+//! Tests released editions of lessons, and which edition's result the page shows. `cli::grade` covers the
+//! grader.
 
 use std::fs;
 
@@ -16,7 +17,7 @@ fn tasks(lesson: &StagedLesson) -> Tasks {
     Tasks::new(lesson.id, &lesson.lesson, &lesson.ids)
 }
 
-/// The points that the page shows for a lesson, and of how many.
+/// Returns the earned and maximum points that the page shows for a lesson.
 fn points(progress: &Progress, lesson: &StagedLesson) -> (usize, usize) {
     let tasks = tasks(lesson);
     match tasks.earlier(progress, true) {
@@ -25,7 +26,7 @@ fn points(progress: &Progress, lesson: &StagedLesson) -> (usize, usize) {
     }
 }
 
-/// The progress after these lessons were opened and the page was reloaded.
+/// Returns `progress` as it would be after opening `lessons` and reloading the page.
 fn opened(progress: &Progress, lessons: &[StagedLesson]) -> Progress {
     let mut model = learner();
     model.merge_progress(progress.clone(), lessons);
@@ -69,7 +70,7 @@ fn a_lesson_finished_in_any_release_stays_finished_with_full_marks() {
             let then = stored.steps(id).iter().filter(|step| !stored.evidence(id, step).is_empty()).count();
             for progress in [&stored, &opened, &resumed.progress] {
                 let (earned, of) = points(progress, lesson);
-                // A step may have moved here with its point.
+                // A step may have moved into this lesson and brought its point along.
                 assert!(
                     earned == of && earned >= then,
                     "{release}: {id} had {then}, and has {earned} of {of}"
@@ -84,7 +85,8 @@ fn a_lesson_finished_in_any_release_stays_finished_with_full_marks() {
     }
 }
 
-/// Until a lesson changes, only its steps tell the release.
+/// Stored progress has no release tag until the lesson changes, so the release must be inferred from its step
+/// IDs.
 #[test]
 fn a_lesson_of_the_last_release_stays_finished_when_it_gains_a_step() {
     let release = RELEASES[RELEASES.len() - 1];
@@ -104,7 +106,7 @@ fn a_lesson_that_was_added_counts_from_its_first_answer() {
     let stored = HandIn::read(&perfect("9f2a4489")).expect("a hand-in").progress;
     let mut new: Vec<&str> =
         COURSE.iter().map(|lesson| lesson.id).filter(|id| !stored.has_work(id)).collect();
-    // A step moved to this edition with its work.
+    // A step moved into this edition, together with the work stored on it.
     let mut progress = opened(&opened(&stored, &[lesson("d223fa9d/constellation")]), &COURSE);
     assert!(new.contains(&"pbft") && progress.has_work("constellation"));
     assert_eq!([&added::uncounted(&stored), &added::uncounted(&progress)], [&new; 2]);
@@ -203,6 +205,6 @@ fn a_fingerprint_follows_the_tasks_and_not_the_wording() {
         assert!(text.contains(from), "{from}");
         assert_eq!(of(&text.replace(from, to)) == of(&text), is_same, "{to}");
     }
-    // Hand-ins store it: the CRC-32 of `a=1` plus that of `c=goal`, by zlib.
+    // Hand-ins store this value. It is the sum of the CRC-32s of `a=1` and `c=goal`, computed with zlib.
     assert_eq!(editions::fingerprint("a=1 b c=goal"), "48edc4d3");
 }

@@ -1,4 +1,5 @@
-//! First answers through a reload, a restore and a full record, and the points that the learner sees.
+//! Tests how a learner's first answers survive reloads, restores and size limits, and which points the
+//! learner sees.
 
 use lightcone::app::hand_in::First;
 use lightcone::app::hand_in::found::is_hidden;
@@ -9,14 +10,16 @@ fn answer(model: &mut Model, choice: usize) {
     send(model, &[LessonMsg::Step(0), LessonMsg::Choose(choice), LessonMsg::Commit]);
 }
 
-/// A learner at the first question of `thruster`, with the work of a hand-in.
+/// Returns a model at the first question of the `thruster` lesson, with progress restored from the hand-in
+/// `text`.
 fn restored(text: &str) -> Model {
     let mut model = learner_at("thruster", "silence");
     model.merge_progress(HandIn::read(text).expect("a hand-in").progress, &[released("thruster")]);
     model
 }
 
-/// The points and the first answer that the grader finds for that question.
+/// Grades the model's work on the `thruster` lesson. Returns the points, and the result of the first attempt
+/// at its first question.
 fn result(model: &Model) -> (usize, Option<First>) {
     let row = graded(work(&model.guide().progress).write(), &[released("thruster")]);
     (row.points(), row.first(&row.marks[0]))

@@ -1,4 +1,4 @@
-//! Problems as steps: reading them, whose they are, their grades and their sheets.
+//! Tests practice problems as lesson steps: parsing, per-learner generation, grading and printed sheets.
 
 use std::collections::BTreeSet;
 
@@ -19,7 +19,7 @@ fn posed(model: &Model, learners: &[Learner]) -> Posed {
     problem_step::posed(model, learners).expect("a problem").expect("a figure that suits it")
 }
 
-/// Solves the present step, after a blank answer has not.
+/// Solves the current step's problem, after checking that a blank answer is not accepted.
 pub fn solve(model: &mut Model, learners: &[Learner]) {
     let posed = posed(model, learners);
     problem_step::submit(model, &posed, &posed.problem.blank());
@@ -104,7 +104,7 @@ fn the_page_and_the_grader_agree_on_a_changed_name() {
     assert!(shared.remarks()[1][0].starts_with("the same personal problems as Ada"));
 }
 
-/// If this file changes, work that learners have stored loses its points.
+/// The golden file must not change, or learners' stored work would lose its points.
 #[test]
 fn a_name_and_a_number_keep_their_problems() {
     let set = lesson("practice-lamport");
@@ -132,7 +132,7 @@ fn every_personal_problem_has_a_sibling_whose_key_does_not_solve_it() {
         for (spec, nth) in
             set.staging.iter().flat_map(|step| &step.problem).flat_map(|it| (0..8).map(move |nth| (it, nth)))
         {
-            // These are also the first candidates for a sibling.
+            // These variants are also the first candidates that `problems::sibling` tries.
             let own = problems::pose(spec, ("", ""), Learner::of_variant(nth)).expect("a problem");
             let sibling = problems::sibling(spec, &own).expect("a sibling");
             assert_eq!(sibling.kind(), own.kind());
@@ -142,7 +142,7 @@ fn every_personal_problem_has_a_sibling_whose_key_does_not_solve_it() {
     }
 }
 
-/// Solves the first step as the page does, with the name in the evidence.
+/// Solves the lesson's first problem as the page does, recording the learner's name with the answer.
 fn solved_as(lesson: &StagedLesson, name: &str, number: &str) -> Model {
     let mut model = learner();
     model.begin_lesson(lesson.clone(), Some(0));
