@@ -127,7 +127,7 @@ fn seats(game: &Game, (width, height): (f64, f64)) -> Vec<(String, Point)> {
 }
 
 #[test]
-fn hints_win_every_puzzle_at_par_and_each_cure_gets_its_verdict_in_a_legible_picture() {
+fn hints_solve_every_puzzle_optimally_and_each_fix_gets_its_verdict() {
     let mut survey = Survey::new("#step", 5);
     let mut endings = Vec::new();
     for Puzzle { id, spec, .. } in puzzles() {
@@ -211,7 +211,7 @@ fn hints_win_every_puzzle_at_par_and_each_cure_gets_its_verdict_in_a_legible_pic
 }
 
 #[test]
-fn a_crowded_board_stays_legible_and_no_target_moves_under_a_second_tap() {
+fn crowded_board_stays_legible_and_tap_targets_keep_their_positions() {
     let budget = Budget { losses: 2, copies: 2, restarts: 1, ..Budget::default() };
     let mut spec = PuzzleSpec { budget, ..PuzzleSpec::default() };
     spec.given.text = CROWD.to_owned();
@@ -238,7 +238,7 @@ fn a_crowded_board_stays_legible_and_no_target_moves_under_a_second_tap() {
 }
 
 #[test]
-fn stamps_count_one_event_for_each_move_and_cones_follow_them() {
+fn timestamps_and_causal_cones_treat_each_move_as_one_event() {
     let run = RunSpec::of(&sandbox::SCENE).with_program(CROWD).expect("a header");
     let mut game = Game::bare(&Board::new(&run, Budget { losses: 1, ..Budget::default() }));
     game.resume("d1.0.0-l3.0.0-d2.0.0-d0.1.0").expect("moves");
@@ -272,7 +272,7 @@ fn a_scene_is_played_without_a_puzzle_or_a_search() {
 }
 
 #[test]
-fn that_nothing_can_go_wrong_is_said_on_a_hint_or_once_nothing_waits() {
+fn dead_end_is_announced_on_a_hint_or_when_no_moves_remain() {
     let mut game = puzzle("oven");
     let is_said = |game: &mut Game| {
         settle(game);
@@ -291,7 +291,7 @@ fn that_nothing_can_go_wrong_is_said_on_a_hint_or_once_nothing_waits() {
 }
 
 #[test]
-fn an_address_brings_back_the_game_and_a_bad_one_says_what_does_not_fit() {
+fn url_restores_the_game_and_invalid_urls_are_explained() {
     let mut game = puzzle("twice");
     let won = Move::write(&follow_hints(&mut game, &mut |_| {}).expect("a win"));
     game.update(GameMsg::Cure(0));
@@ -323,7 +323,7 @@ fn an_address_brings_back_the_game_and_a_bad_one_says_what_does_not_fit() {
 }
 
 #[test]
-fn the_harmed_node_is_framed_whoever_has_moved_last() {
+fn failed_node_is_highlighted_regardless_of_the_last_move() {
     let mut game = puzzle("chat");
     game.resume("d0.1.0-d1.2.0-d0.2.0-d1.0.0").expect("moves");
     let view = game.shown().view;
@@ -331,7 +331,7 @@ fn the_harmed_node_is_framed_whoever_has_moved_last() {
 }
 
 #[test]
-fn a_replay_says_whether_the_order_still_fits() {
+fn replay_on_a_fix_reports_whether_the_attack_still_works() {
     for (id, cure, lead) in [
         ("oven", 0, "The fix survives your run"),
         ("chat", 1, "The same run"),
@@ -357,7 +357,7 @@ fn a_card_on_a_phone_shows_the_whole_of_a_short_list() {
 }
 
 #[test]
-fn on_a_phone_the_oven_s_commands_stand_in_the_order_of_sending() {
+fn pending_messages_are_shown_in_send_order_on_a_phone() {
     let view = puzzle("oven").shown().view;
     let picture = view.picture(ROOMS[1].0, ROOMS[1].1);
     assert_eq!(Vec::from_iter(view.waiting.iter().map(|it| it.text.as_str())), ["Turn on", "Turn off"]);
@@ -366,7 +366,7 @@ fn on_a_phone_the_oven_s_commands_stand_in_the_order_of_sending() {
 }
 
 #[test]
-fn a_line_message_rewords_only_the_labels_that_fit_it() {
+fn message_template_rewords_only_matching_labels() {
     let game = puzzle("deposit");
     let spec = game.spec().expect("a puzzle");
     assert_eq!(spec.reworded("Set 100 110").as_deref(), Some("Set 110 if 100"));

@@ -81,7 +81,7 @@ fn texts(figure: &Figure) -> impl Iterator<Item = &str> {
 }
 
 #[test]
-fn a_part_that_is_outside_or_covered_is_found() {
+fn out_of_bounds_and_covered_elements_are_detected() {
     use lightcone::diagram::Tone;
     use lightcone::diagram::shape::{Anchor, Font, Point, Style};
     let label = |text: &str, x| {

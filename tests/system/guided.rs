@@ -145,7 +145,7 @@ fn every_lesson_is_played_to_its_end_through_its_steps() {
 }
 
 #[test]
-fn a_played_step_that_came_to_nothing_says_so() {
+fn turn_based_step_shows_feedback_when_the_goal_is_missed() {
     const GAME: &str = "# Two generals\n\n## Capture one.\n\n```run\nset: two-generals.acknowledgements = 4\n\
         button: Send the next\nbeat: send \"messenger\"\nuntil: both-or-neither breaks\n\
         solved by: drop send \"messenger 5\" at A\nmiss: Both decide alike.\n\
@@ -167,7 +167,7 @@ fn a_played_step_that_came_to_nothing_says_so() {
 }
 
 #[test]
-fn a_lost_game_begins_anew() {
+fn lost_game_restarts_on_the_next_press() {
     let mut model = learner("released/undecided");
     model.update(Msg::Guide(LessonMsg::Step(crate::course::place("released/undecided", "adversary"))));
     watch(&mut model);
@@ -183,7 +183,7 @@ fn a_lost_game_begins_anew() {
 }
 
 #[test]
-fn whoever_opens_a_shared_game_goes_on_where_it_stands() {
+fn shared_game_resumes_at_its_saved_position() {
     let mut model = learner("released/undecided");
     model.update(Msg::Guide(LessonMsg::Step(crate::course::place("released/undecided", "adversary"))));
     watch(&mut model);
@@ -201,7 +201,7 @@ fn whoever_opens_a_shared_game_goes_on_where_it_stands() {
 }
 
 #[test]
-fn a_step_without_a_run_draws_the_cut_where_the_step_before_had_it() {
+fn step_without_a_run_inherits_the_previous_cut() {
     let mut model = begun(scenes::find("audit").expect("a scene")).expect("a lesson");
     let mut lesson = lesson(model.scene()).expect("a lesson");
     lesson.steps.retain(|step| step.moment.as_ref().is_none_or(|moment| moment.look.cut.is_some()));
@@ -212,7 +212,7 @@ fn a_step_without_a_run_draws_the_cut_where_the_step_before_had_it() {
 }
 
 #[test]
-fn the_cones_are_those_of_the_letter_that_was_picked() {
+fn picking_an_event_selects_it() {
     for nth in 0..2 {
         let mut model = begun(scenes::find("crossed-letters").expect("a scene")).expect("a lesson");
         watch(&mut model);
@@ -224,7 +224,7 @@ fn the_cones_are_those_of_the_letter_that_was_picked() {
 }
 
 #[test]
-fn in_the_lab_an_answer_is_said_of_the_run_that_shows_it() {
+fn answering_in_the_lab_plays_the_run_before_giving_feedback() {
     let scene = scenes::find("thruster").expect("a scene");
     let mut model = Model::new(scene);
     model.begin_lesson(lesson(scene).expect("a lesson"), None);
@@ -237,7 +237,7 @@ fn in_the_lab_an_answer_is_said_of_the_run_that_shows_it() {
 }
 
 #[test]
-fn a_letter_that_is_dragged_becomes_an_answer_and_none_again() {
+fn dragging_a_message_updates_whether_the_goal_is_met() {
     let mut model = begun(scenes::find("crossed-letters").expect("a scene")).expect("a lesson");
     watch(&mut model);
     let picks: Vec<_> = model.picks();
@@ -267,7 +267,7 @@ fn a_letter_that_is_dragged_becomes_an_answer_and_none_again() {
 }
 
 #[test]
-fn a_drag_earns_the_point_only_where_it_ends() {
+fn only_the_final_value_of_a_drag_can_earn_the_point() {
     let mut model = learner("cascade");
     model.update(Msg::Guide(LessonMsg::Step(crate::course::place("cascade", "bulkhead"))));
     let mut drag_through = |limits: &[i64]| {
@@ -308,7 +308,7 @@ fn a_crash_at_the_end_of_a_goal_applies_from_its_start() {
 }
 
 #[test]
-fn without_motion_every_answer_is_there_at_once() {
+fn reduced_motion_shows_results_immediately() {
     let mut model = begun(scenes::find("thruster").expect("a scene")).expect("a lesson");
     model.update(Msg::Guide(LessonMsg::Calm(true)));
     model.update(Msg::Guide(LessonMsg::Step(0)));
@@ -319,7 +319,7 @@ fn without_motion_every_answer_is_there_at_once() {
 }
 
 #[test]
-fn the_picture_of_a_question_gives_no_verdict_and_that_of_a_task_shows_what_to_mend() {
+fn violations_are_hidden_during_questions_but_shown_during_tasks() {
     let calm = |scene| {
         let mut model = learner(&format!("448f7403/{scene}"));
         model.update(Msg::Guide(LessonMsg::Calm(true)));
@@ -375,7 +375,7 @@ fn at_released_quiz(id: &str, step: &str) -> Model {
 }
 
 #[test]
-fn a_quiz_names_a_forgotten_tick() {
+fn quiz_points_out_a_forgotten_clock_increment() {
     let mut named = 0;
     for answer in 0..4 {
         let mut model = at_released_quiz("clock-sync", "stamp-by-hand");
@@ -413,7 +413,7 @@ fn a_quiz_explains_wrong_answers_as_practice_does() {
 }
 
 #[test]
-fn a_quiz_asks_about_the_run_on_screen_and_leaves_it_as_it_was() {
+fn quiz_uses_the_current_run_without_changing_it() {
     for (id, step, questions) in
         [("crossed-letters", "quiz", 4), ("clock-sync", "stamp-by-hand", 3), ("audit", "quiz", 3)]
     {
@@ -438,7 +438,7 @@ fn in_released_promises(step: &str) -> Model {
 }
 
 #[test]
-fn a_dial_that_is_turned_while_a_step_plays_leaves_its_way_on() {
+fn changing_a_dial_during_playback_still_completes_the_step() {
     let mut model = in_released_promises("every-order");
     model.update(Msg::Tick { passed: FRAME, turns_most: 64 });
     assert_eq!(model.guide().phase, Phase::Playing, "it has only begun");
@@ -449,7 +449,7 @@ fn a_dial_that_is_turned_while_a_step_plays_leaves_its_way_on() {
 }
 
 #[test]
-fn the_run_of_a_cell_is_held_against_the_promise_of_its_column() {
+fn table_cell_is_checked_against_the_consistency_level_of_its_column() {
     let mut model = in_released_promises("local-reads");
     for (column, level) in [(0, Level::Linearizable), (1, Level::Sequential), (2, Level::Causal)] {
         model.update(Msg::Guide(LessonMsg::Cell(CellRun { row: 1, column, seed: None })));
@@ -458,7 +458,7 @@ fn the_run_of_a_cell_is_held_against_the_promise_of_its_column() {
 }
 
 #[test]
-fn playback_never_shows_what_is_still_to_come() {
+fn seeking_never_overshoots_the_requested_time() {
     let lesson = crate::course::lesson("released/real-causes");
     let (mut model, place) = (Model::new(lesson.scene), lesson.ids.place("other-causes").expect("a step"));
     model.update(Msg::Guide(LessonMsg::Show(true)));
@@ -475,7 +475,7 @@ fn playback_never_shows_what_is_still_to_come() {
 }
 
 #[test]
-fn in_the_lab_a_task_is_solved_when_that_has_happened_and_no_more_after_a_reset() {
+fn lab_task_is_solved_once_its_goal_occurs_and_unsolved_after_reset() {
     let lesson = crate::course::lesson("released/fallacies");
     let (mut model, place) = (Model::new(lesson.scene), lesson.ids.place("pay-twice").expect("a step"));
     model.begin_lesson(lesson, Some(place));
@@ -496,7 +496,7 @@ pub fn seen(model: &Model) -> impl PartialEq + std::fmt::Debug + use<> {
 }
 
 #[test]
-fn an_attempt_outlasts_other_steps_and_lessons_until_the_step_is_started_again() {
+fn attempt_survives_navigation_until_the_step_is_restarted() {
     let (mut model, lesson) =
         (learner("d223fa9d/two-generals"), crate::course::lesson("d223fa9d/two-generals"));
     model.update(Msg::Guide(LessonMsg::Visit(2)));

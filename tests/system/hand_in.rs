@@ -180,7 +180,7 @@ fn the_whole_course_earns_every_point_and_fits_into_suspend_data() {
 }
 
 #[test]
-fn a_run_that_was_left_out_keeps_its_point_on_the_page_and_is_unverified_for_the_grader() {
+fn solution_dropped_for_size_counts_on_the_page_but_grades_as_unverified() {
     let noise: String = (0..400_u32).map(|nth| (nth * nth * 7_919 % 997).to_string()).collect();
     let long = HandIn::read(&file(&format!("lesson herd\n- jitter+ run acts={noise}"))).expect("a hand-in");
     let short = HandIn::unpack(&long.pack(200).expect("it fits")).expect("it unpacks");
@@ -189,7 +189,7 @@ fn a_run_that_was_left_out_keeps_its_point_on_the_page_and_is_unverified_for_the
 }
 
 #[test]
-fn a_shown_solution_earns_nothing_even_when_it_is_repeated_by_hand() {
+fn revealed_solution_earns_no_point_even_if_repeated() {
     let mut model = learner_at("herd", "jitter");
     send(&mut model, &[LessonMsg::Advance]);
     assert_eq!((model.guide().phase, outcomes_of(&model)), (Phase::Answered, vec![Outcome::Shown]));
@@ -208,7 +208,7 @@ fn a_solved_goal_keeps_its_point_when_its_solution_is_shown_or_the_step_is_playe
 }
 
 #[test]
-fn the_last_answer_counts_and_a_lecture_gives_none() {
+fn last_answer_counts_and_lecture_mode_records_none() {
     let mut model = learner_at("thruster", "silence");
     send(&mut model, &[LessonMsg::Advance]);
     assert_eq!(outcomes_of(&model), [Outcome::Shown]);
@@ -219,7 +219,7 @@ fn the_last_answer_counts_and_a_lecture_gives_none() {
 }
 
 #[test]
-fn a_pick_in_the_picture_is_recorded_as_its_answer() {
+fn picking_an_event_is_recorded_as_an_answer() {
     let mut model = learner();
     let mut picked = lesson("crossed-letters");
     picked.lesson.steps[0].choices.swap(1, 2);
@@ -230,7 +230,7 @@ fn a_pick_in_the_picture_is_recorded_as_its_answer() {
 }
 
 #[test]
-fn the_grader_ignores_the_marks_and_rejects_what_a_step_does_not_offer() {
+fn grader_ignores_claimed_marks_and_rejects_disallowed_settings() {
     let acts = |act: Act| {
         let mut bytes = Vec::new();
         Codec::Compact.encode(&vec![Action { after_turn: 0, act }], &mut bytes);
@@ -269,7 +269,7 @@ fn the_grader_ignores_the_marks_and_rejects_what_a_step_does_not_offer() {
 }
 
 #[test]
-fn a_goal_reached_with_a_setting_that_the_step_lacks_says_so_and_can_be_solved_again() {
+fn goal_reached_with_a_disallowed_setting_is_flagged_and_can_be_retried() {
     let mut model = learner_at("herd", "jitter");
     let dial = &lightcone::faults::find("secure").expect("a fault").dials[0];
     model.update(Msg::Dial(format!("secure.{}", dial.id), dial.most));
@@ -328,7 +328,7 @@ fn text_after_the_end_is_ignored_unless_it_is_more_work() {
 }
 
 #[test]
-fn a_damaged_file_is_refused_with_its_line_and_every_cut_is_noticed() {
+fn corrupt_or_truncated_hand_in_is_rejected() {
     let text =
         file("lesson herd\n- >jitter+ run\nprogram lease shown\npassed\n| a\n|\n|     b\ndraft\n| end");
     let whole = HandIn::read(&text).expect("a hand-in");

@@ -84,7 +84,7 @@ const WORK: [(&str, &str); 16] = [
 ];
 
 #[test]
-fn an_empty_browser_gets_all_work_and_no_setting_or_teachers_draft() {
+fn backup_restores_all_work_but_no_settings_or_teacher_drafts() {
     let left_out = [("theme", "dark"), ("own-lesson-a", "# A"), ("made-course", "a"), ("session-1", "1")];
     let text = saved(&browser(&[&WORK[..], &left_out].concat()));
     assert_eq!(restored(Browser::default(), &text), browser(&WORK));
@@ -95,7 +95,7 @@ fn an_empty_browser_gets_all_work_and_no_setting_or_teachers_draft() {
 /// Released graders reject a newer format version. After the `end` line, they reject only a second `end` or
 /// another hand-in header.
 #[test]
-fn the_backup_changes_nothing_that_a_released_grader_reads() {
+fn backup_is_compatible_with_released_graders() {
     let text = saved(&browser(&WORK));
     let rest = text.strip_prefix(&file(ANSWERED)).expect("the same lines up to `end`");
     assert!(rest.lines().map(str::trim).all(|line| line != "end" && !line.starts_with("lightcone-hand-in")));
@@ -103,7 +103,7 @@ fn the_backup_changes_nothing_that_a_released_grader_reads() {
 }
 
 #[test]
-fn a_restore_keeps_what_the_browser_has() {
+fn restore_merges_with_existing_storage() {
     const EXAM: &str = "exam-7/lamport,cut,vector";
     for (key, own, theirs, merged) in [
         ("dares", "pay-twice day:12", "day:20 pay-twice end-storm", "pay-twice day:12 day:20 end-storm"),
@@ -124,7 +124,7 @@ fn a_restore_keeps_what_the_browser_has() {
 }
 
 #[test]
-fn the_better_win_of_a_puzzle_stays_with_its_moves_and_a_cure_stays_found() {
+fn restore_keeps_the_better_puzzle_result_and_completed_fixes() {
     let with = |win, moves| browser(&[("puzzle-a", win), ("puzzle-a/moves", moves), ("puzzle-a/cured", "1")]);
     for (own, theirs, is_replaced) in [
         ("10", "9", true),
@@ -141,7 +141,7 @@ fn the_better_win_of_a_puzzle_stays_with_its_moves_and_a_cure_stays_found() {
 }
 
 #[test]
-fn figures_and_programs_are_added_beside_the_browsers_own() {
+fn restored_figures_and_programs_do_not_overwrite_existing_ones() {
     let own =
         [("figure-1", "5\ndraw\nP [own]"), ("figure-2", "2\ndraw\nP [both]  \n"), ("figure", "P [old]")];
     let theirs = [
@@ -160,7 +160,7 @@ fn figures_and_programs_are_added_beside_the_browsers_own() {
 }
 
 #[test]
-fn a_lessons_program_moves_from_one_attempt_of_a_package_to_another() {
+fn lesson_program_is_restored_into_the_current_scorm_attempt() {
     let of = |attempt: &'static str| {
         let fix = format!("1\n{attempt}chain/confirm\nfn f() {{}}");
         Browser { attempt, ..browser(&[("program-1", &fix), ("program-2", "2\nsandbox\nfn g() {}")]) }
@@ -171,7 +171,7 @@ fn a_lessons_program_moves_from_one_attempt_of_a_package_to_another() {
 }
 
 #[test]
-fn a_file_sets_no_key_but_those_of_a_backup() {
+fn restore_ignores_disallowed_storage_keys() {
     for key in ["own-lesson-a", "theme", "name", "write-lamport", "figure", "lms/ada/dares", "puzzle-<b>", ""]
     {
         let text = file("") + &format!("lightcone-backup 1\nitem {key}\n| a\nitem dares\n| b\nbackup-end");
@@ -181,7 +181,7 @@ fn a_file_sets_no_key_but_those_of_a_backup() {
 }
 
 #[test]
-fn damage_to_the_backup_is_noticed_and_costs_no_point_and_no_other_item() {
+fn damaged_backup_is_detected_without_losing_points_or_intact_items() {
     let text = saved(&browser(&WORK));
     let start = text.find("item ").expect("an item");
     let cuts = (start..text.trim_end().len()).filter_map(|length| text.get(..length));
@@ -198,7 +198,7 @@ fn damage_to_the_backup_is_noticed_and_costs_no_point_and_no_other_item() {
 }
 
 #[test]
-fn the_oldest_programs_give_way_so_that_the_file_can_be_graded() {
+fn oldest_programs_are_dropped_to_fit_the_size_limit() {
     let mut own = browser(&WORK);
     for (at, parts) in [(1_000, 2), (2_000, 2), (3_000, 2), (4_000, 6)] {
         let text = at.to_string().repeat(parts * MAX_BYTES / 20);
@@ -214,7 +214,7 @@ fn the_oldest_programs_give_way_so_that_the_file_can_be_graded() {
 }
 
 #[test]
-fn a_platforms_record_holds_all_marks_whatever_the_backup_holds() {
+fn backup_is_excluded_from_scorm_suspend_data() {
     let golden = std::fs::read_to_string("tests/golden/whole-course.hand-in.txt").expect("a golden file");
     let plain = HandIn::read(&golden).expect("a hand-in");
     let mut work = plain.clone();
@@ -223,7 +223,7 @@ fn a_platforms_record_holds_all_marks_whatever_the_backup_holds() {
 }
 
 #[test]
-fn an_assignment_carries_all_but_the_work_on_other_lessons_and_exercises() {
+fn assignment_backup_omits_unassigned_lessons_and_exercises() {
     let lost = |course: Course| {
         let mut work = hand_in(&browser(&WORK));
         work.keep_only(course);
@@ -237,7 +237,7 @@ fn an_assignment_carries_all_but_the_work_on_other_lessons_and_exercises() {
 }
 
 #[test]
-fn restored_dares_join_those_of_the_open_playground() {
+fn restored_dares_merge_into_the_open_playground() {
     let mut playground = Playground::new(Dares::restore("day:12"), false);
     playground.merge_dares("pay-for-nothing day:12 day:20");
     assert_eq!(playground.dares().store(), "day:12 pay-for-nothing day:20");
@@ -245,7 +245,7 @@ fn restored_dares_join_those_of_the_open_playground() {
 }
 
 #[test]
-fn every_key_that_a_release_stored_is_carried_or_left_out() {
+fn every_released_storage_key_has_a_backup_policy() {
     for release in &lightcone::app::hand_in::editions::RELEASES[1..] {
         let text = std::fs::read_to_string(format!("tests/released/data/{release}/local-storage.txt"));
         let items: BTreeMap<String, String> = serde_json::from_str(&text.expect("a fixture")).expect("JSON");

@@ -42,7 +42,7 @@ fn perfect(release: &str) -> String {
 }
 
 #[test]
-fn every_release_keeps_its_lessons() {
+fn lessons_of_every_release_are_archived() {
     for folder in fs::read_dir("tests/released/data").expect("the releases").flatten() {
         let release = folder.file_name().to_string_lossy().into_owned();
         if !folder.path().join("whole-course.hand-in.txt").exists() {
@@ -102,7 +102,7 @@ fn a_lesson_of_the_last_release_stays_finished_when_it_gains_a_step() {
 }
 
 #[test]
-fn a_lesson_that_was_added_counts_from_its_first_answer() {
+fn newly_added_lesson_counts_only_after_its_first_answer() {
     let stored = HandIn::read(&perfect("9f2a4489")).expect("a hand-in").progress;
     let mut new: Vec<&str> =
         COURSE.iter().map(|lesson| lesson.id).filter(|id| !stored.has_work(id)).collect();
@@ -119,7 +119,7 @@ fn a_lesson_that_was_added_counts_from_its_first_answer() {
 }
 
 #[test]
-fn an_answer_that_a_released_page_forced_earns_its_point() {
+fn wrong_answer_forced_by_an_old_release_is_credited() {
     let lessons = [lesson(forced::LESSON)];
     for release in ["9f2a4489", "448f7403"] {
         for (version, answer, wanted) in [(1, 1, 4), (2, 2, 4), (2, 4, 3), (3, 1, 3)] {
@@ -151,7 +151,7 @@ fn a_new_learner_cannot_skip_a_step_that_was_added() {
 }
 
 #[test]
-fn an_earlier_result_counts_until_the_present_lesson_matches_it() {
+fn score_from_an_earlier_edition_counts_until_matched() {
     let lessons = [lesson("fallacies")];
     let begun = "lesson fallacies\n- working+\n- break\n- delay+ answer 3\n- pay-twice\n- retries+ answer 3\n\
         - break-again\n- remedy! answer 1\n- >summary";
@@ -182,7 +182,7 @@ fn a_lesson_finished_before_steps_had_ids_stays_finished() {
 }
 
 #[test]
-fn a_fingerprint_follows_the_tasks_and_not_the_wording() {
+fn lesson_fingerprint_depends_on_tasks_but_not_wording() {
     let text = fs::read_to_string("www/editions/448f7403/thruster.md").expect("an edition");
     let of = |text: &str| {
         let text = text.replacen('\n', "\n\nscene: thruster\n", 1);

@@ -26,7 +26,7 @@ fn result(model: &Model) -> (usize, Option<First>) {
 }
 
 #[test]
-fn a_corrected_answer_earns_its_point_and_the_first_one_stays() {
+fn last_answer_is_graded_and_first_answer_is_preserved() {
     for (answers, wanted) in [([0, 2], (1, Some(First::Wrong))), ([2, 0], (0, Some(First::Right)))] {
         let mut model = learner_at("thruster", "silence");
         answer(&mut model, answers[0]);
@@ -38,7 +38,7 @@ fn a_corrected_answer_earns_its_point_and_the_first_one_stays() {
 }
 
 #[test]
-fn next_after_a_wrong_answer_hands_in_what_a_second_answer_does() {
+fn next_after_a_wrong_answer_is_recorded_as_a_correction() {
     let handed_in = |messages: &[LessonMsg]| {
         let mut model = learner_at("thruster", "silence");
         send(&mut model, &[LessonMsg::Correct]);
@@ -57,7 +57,7 @@ fn next_after_a_wrong_answer_hands_in_what_a_second_answer_does() {
 }
 
 #[test]
-fn after_a_wrong_pick_only_the_right_event_has_a_ring() {
+fn only_the_correct_event_stays_marked_after_a_wrong_pick() {
     let mut model = learner();
     let mut picked = lesson("crossed-letters");
     picked.lesson.steps[0].choices.swap(1, 2);
@@ -75,7 +75,7 @@ fn after_a_wrong_pick_only_the_right_event_has_a_ring() {
 }
 
 #[test]
-fn an_answer_is_the_first_even_if_its_run_is_not_watched_to_the_end() {
+fn first_answer_is_recorded_before_playback_ends() {
     let mut model = learner_at("thruster", "silence");
     for msg in [LessonMsg::Calm(false), LessonMsg::Choose(1), LessonMsg::Commit] {
         model.update(Msg::Guide(msg));
@@ -90,7 +90,7 @@ fn an_answer_is_the_first_even_if_its_run_is_not_watched_to_the_end() {
 }
 
 #[test]
-fn an_answer_after_older_work_or_after_a_lecture_is_not_taken_for_the_first() {
+fn answer_is_not_counted_as_first_after_earlier_work_or_a_reveal() {
     for (step, first) in [
         ("silence! answer 1", First::Unknown),
         ("silence+ answer 3", First::Unknown),
@@ -105,7 +105,7 @@ fn an_answer_after_older_work_or_after_a_lecture_is_not_taken_for_the_first() {
 }
 
 #[test]
-fn two_browsers_that_disagree_leave_the_first_answer_unknown() {
+fn conflicting_first_answers_merge_to_unknown() {
     for (there, first) in [
         ("a+ answer 3 first 1", "1"),
         ("a", "1"),
@@ -124,7 +124,7 @@ fn two_browsers_that_disagree_leave_the_first_answer_unknown() {
 }
 
 #[test]
-fn first_answers_give_way_to_marks_and_come_back_from_the_browser() {
+fn first_answers_are_dropped_for_size_and_recovered_from_local_storage() {
     let steps: String =
         (0..60).map(|nth| format!("\n- s{nth}+ answer 1 first {}", 1 + nth * nth * 7 % 11)).collect();
     let whole = HandIn::read(&file(&format!("lesson l{steps}"))).expect("a hand-in");
@@ -139,7 +139,7 @@ fn first_answers_give_way_to_marks_and_come_back_from_the_browser() {
 }
 
 #[test]
-fn only_a_file_with_a_number_or_a_first_answer_is_of_version_2() {
+fn format_version_2_is_used_only_for_student_numbers_or_first_answers() {
     for (version, lines) in [
         (1, "lesson l\n- >a+ answer 1\n- b+ run x.y=first z=held"),
         (2, "number 00 42"),
@@ -151,7 +151,7 @@ fn only_a_file_with_a_number_or_a_first_answer_is_of_version_2() {
 }
 
 #[test]
-fn the_learner_sees_the_graders_points_and_reasons() {
+fn page_and_grader_agree_on_points_and_reasons() {
     let staged = released("herd");
     let tasks = Tasks::new(staged.id, &staged.lesson, &staged.ids);
     let mut model = learner_at("herd", "jitter");
@@ -191,7 +191,7 @@ fn the_learner_sees_the_graders_points_and_reasons() {
 }
 
 #[test]
-fn metadata_is_hidden_and_no_learners_folder() {
+fn metadata_files_are_skipped_but_student_folders_are_not() {
     for path in ["__MACOSX/a/b.txt", "a/._b.hand-in.txt", ".git/a.txt", "a/.DS_Store"] {
         assert!(is_hidden(path), "{path}");
     }

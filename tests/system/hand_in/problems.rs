@@ -55,7 +55,7 @@ fn points(book: &Gradebook) -> Vec<usize> {
 }
 
 #[test]
-fn every_kind_has_a_set_whose_answers_count_for_their_learner_alone() {
+fn problem_set_answers_count_only_for_the_learner_who_solved_them() {
     for (kind, topic) in Kind::KNOWN.into_iter().zip(syllabus::problem_sets::all()) {
         let set = lesson(topic.id);
         assert_eq!((topic.title(), topic.steps()), (Some(set.lesson.title.as_str()), set.staging.len()));
@@ -68,7 +68,7 @@ fn every_kind_has_a_set_whose_answers_count_for_their_learner_alone() {
 }
 
 #[test]
-fn a_friends_answers_do_not_fit_ones_own_problems() {
+fn copied_answers_do_not_solve_personalised_problems() {
     for id in ["practice-lamport", "practice-vector", "practice-arrows"] {
         let set = lesson(id);
         let [ada, bob] = ["Ada", "Bob"].map(|name| signed(&solved(&set, name, ""), name, "").write());
@@ -106,7 +106,7 @@ fn the_page_and_the_grader_agree_on_a_changed_name() {
 
 /// The golden file must not change, or learners' stored work would lose its points.
 #[test]
-fn a_name_and_a_number_keep_their_problems() {
+fn problems_generated_from_name_and_student_number_are_pinned() {
     let set = lesson("practice-lamport");
     let files = ["", "1815"]
         .map(|number| signed(&solved(&set, "Ada Lovelace", number), "Ada Lovelace", number).write());
@@ -127,7 +127,7 @@ fn a_shown_solution_costs_the_point_unless_the_problem_is_personal() {
 }
 
 #[test]
-fn every_personal_problem_has_a_sibling_whose_key_does_not_solve_it() {
+fn every_personalised_problem_has_a_similar_one_with_a_different_answer() {
     for set in syllabus::problem_sets::all().map(|topic| lesson(topic.id)) {
         for (spec, nth) in
             set.staging.iter().flat_map(|step| &step.problem).flat_map(|it| (0..8).map(move |nth| (it, nth)))
@@ -157,7 +157,7 @@ fn dealt(model: &Model, name: &str, number: &str) -> Posed {
 }
 
 #[test]
-fn another_spelling_keeps_the_point_and_another_name_is_reported() {
+fn name_spelling_variants_keep_the_point_but_other_names_are_flagged() {
     let set = lesson("practice-lamport");
     let (jorg, kim) = (("Jörg Müller", ""), ("Kim Lee", "4718"));
     for (solver, (name, number), point, is_reported) in [
@@ -193,7 +193,7 @@ fn another_spelling_keeps_the_point_and_another_name_is_reported() {
 }
 
 #[test]
-fn ones_own_name_in_a_friends_evidence_earns_nothing() {
+fn editing_the_name_in_copied_answers_earns_no_points() {
     let set = lesson("practice-vector");
     let [ada, bob] = ["Ada", "Bob"].map(|name| signed(&solved_as(&set, name, ""), name, "").write());
     let word =
@@ -203,7 +203,7 @@ fn ones_own_name_in_a_friends_evidence_earns_nothing() {
 }
 
 #[test]
-fn a_further_set_has_new_problems_and_points_of_its_own() {
+fn additional_problem_set_has_new_problems_and_separate_points() {
     let id = "practice-vector-set-2";
     let (origin, n) = sets::origin(id).expect("a set");
     let text = sets::text(include_str!("../../../www/lessons/practice-vector.md"), n);
@@ -219,7 +219,7 @@ fn a_further_set_has_new_problems_and_points_of_its_own() {
 }
 
 #[test]
-fn a_problem_made_from_a_figure_is_a_lesson_that_marks_any_learners_stamps() {
+fn problem_created_from_a_figure_is_a_gradable_lesson() {
     let source = format!("# ```\n{FIGURE}");
     let problem =
         Problem::on_figure(Kind::Lamport, to_run(&source).expect("a figure"), "").expect("a problem");
