@@ -3,34 +3,36 @@
 use std::fmt;
 use std::ops::{Add, AddAssign};
 
-/// Tests by outcome.
+/// The numbers of passed, failed and skipped tests.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
-    /// Ran and were right.
+    /// Number of tests that passed.
     pub passed: usize,
-    /// Ran and were wrong, or could not finish.
+    /// Number of tests that failed or were cancelled.
     pub failed: usize,
-    /// Did not run, whatever the runner calls it: ignored, skipped, to do.
+    /// Number of tests that did not run, such as ignored or skipped ones.
     pub skipped: usize,
 }
 
 impl Counts {
-    /// One check that has no runner of its own, such as the formatter's.
+    /// Returns the counts for a single pass-or-fail check, such as formatting.
     pub fn check(succeeded: bool) -> Self {
         Self { passed: usize::from(succeeded), failed: usize::from(!succeeded), skipped: 0 }
     }
 
-    /// Whether something ran, and nothing failed or was left out.
+    /// Returns whether at least one test passed and none failed or was skipped.
     pub fn is_good(&self) -> bool {
         self.passed > 0 && self.failed == 0 && self.skipped == 0
     }
 
-    /// Adds one line of `cargo test`, or of wasm-bindgen's runner, which has the same format.
+    /// Adds the counts from a summary line of `cargo test` or of wasm-bindgen's runner. Other lines are
+    /// ignored.
     pub fn read_cargo(&mut self, line: &str) {
         self.read_libtest(line, false);
     }
 
-    /// The same for a run with a name filter: tests that the filter leaves out do not count as skipped.
+    /// Adds the counts from a summary line of `cargo test` run with a name filter. Filtered-out tests do not
+    /// count as skipped.
     pub fn read_filtered_cargo(&mut self, line: &str) {
         self.read_libtest(line, true);
     }
@@ -51,7 +53,7 @@ impl Counts {
         }
     }
 
-    /// Adds one line of the summary of Node's test runner.
+    /// Adds the count from a summary line of Node's test runner. Other lines are ignored.
     pub fn read_node(&mut self, line: &str) {
         let Some(summary) = line.strip_prefix("ℹ ").or_else(|| line.strip_prefix("# ")) else {
             return;

@@ -1,4 +1,4 @@
-//! `dist`: the downloads of a release, each made from a built page.
+//! The `dist` command, which creates a release's downloads from a built page.
 
 pub mod archive;
 mod npm;
@@ -14,25 +14,25 @@ use crate::page::Form;
 use crate::page::files::Files;
 use crate::{Done, say, shell, site};
 
-/// Where the downloads are written.
+/// The default output folder for release downloads.
 const OUT: &str = "target/downloads";
 
-/// One download.
+/// A kind of release download.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// The page's folder, for a web server.
+    /// A zip of the site, for hosting on a web server.
     Site,
     /// The page as one HTML file.
     Html,
     /// The page as a SCORM 1.2 package.
     Scorm,
-    /// The script class as an npm package.
+    /// The JavaScript API as an npm package.
     Npm,
-    /// The native program with the page inside.
+    /// The native binary, with the page embedded.
     Program,
 }
 
-/// All parts with their names on the command line.
+/// Every kind of download with its command-line name.
 const PARTS: &[(Part, &str)] = &[
     (Part::Site, "site"),
     (Part::Html, "html"),
@@ -42,10 +42,11 @@ const PARTS: &[(Part, &str)] = &[
 ];
 
 impl Part {
-    /// Makes it from the built page in `site`, writes it into the folder `out`, and returns its path.
+    /// Creates this download from the built page in `site`, writes it to the folder `out`, and returns its
+    /// path.
     ///
     /// # Errors
-    /// When `site` holds no built page, a tool is missing, or a file cannot be read or written.
+    /// Fails if `site` contains no built page, a tool is missing, or a file cannot be read or written.
     pub fn make(self, site: &Path, out: &Path) -> Done<PathBuf> {
         self.make_for(None, site, out)
     }
@@ -84,7 +85,7 @@ pub fn write(out: &Path, name: &str, content: &[u8]) -> Done<PathBuf> {
     Ok(path)
 }
 
-/// The command line of `dist`.
+/// The command-line options of `cargo xtask dist`.
 #[derive(Debug, Default, PartialEq, Eq)]
 struct Options {
     site: Option<PathBuf>,
@@ -126,10 +127,10 @@ impl Options {
     }
 }
 
-/// Writes the downloads. Without `--site` it builds the release page first.
+/// Runs `cargo xtask dist`. Builds the release page first, unless `--site` is given.
 ///
 /// # Errors
-/// When an option makes no sense, or the page or a part cannot be made.
+/// Fails if an option is invalid, or the page or a download cannot be built.
 pub fn run(words: &[&str]) -> Done {
     let Options { site, out, base, parts } = Options::parse(words)?;
     let site = match site {
@@ -146,10 +147,10 @@ pub fn run(words: &[&str]) -> Done {
     Ok(())
 }
 
-/// The licence texts and the notices of the crates, which every download carries.
+/// Returns the licence files and third-party notices that every download includes.
 ///
 /// # Errors
-/// When one cannot be read.
+/// Fails if one of them cannot be read.
 pub fn licences() -> Done<Files> {
     let mut files = Files::default();
     for name in ["LICENSE-APACHE", "LICENSE-MIT"] {
@@ -163,7 +164,7 @@ fn project_file(name: &str) -> Done<String> {
     fs::read_to_string(shell::root().join(name)).map_err(|why| format!("cannot read {name}: {why}"))
 }
 
-/// The one file of the page that is named `STEM-HASH.EXTENSION`.
+/// Finds the file named `STEM-HASH.EXTENSION`. Fails unless there is exactly one.
 fn hashed<'a>(files: &'a Files, stem: &str, extension: &str) -> Done<&'a str> {
     let (start, end) = (format!("{stem}-"), format!(".{extension}"));
     let names = files.0.keys().filter(|name| name.starts_with(&start) && name.ends_with(&end));

@@ -1,16 +1,16 @@
-//! `fuzz`: runs libFuzzer on the parsers of untrusted input.
+//! The `fuzz` command, which runs libFuzzer on the parsers of untrusted input.
 //!
-//! It builds the targets of `fuzz/` with coverage counters as cargo-fuzz does, without that program or a nightly
-//! compiler: only the address sanitiser needs one, and the code has no `unsafe`.
+//! It builds the targets in `fuzz/` with coverage instrumentation like cargo-fuzz, but needs neither that
+//! tool nor a nightly compiler. Only the address sanitiser requires nightly, and the code has no `unsafe`.
 
 use std::path::{Path, PathBuf};
 
 use crate::{Done, say, shell};
 
-/// The targets, as in `fuzz/Cargo.toml`.
+/// The names of the fuzz targets in `fuzz/Cargo.toml`.
 const TARGETS: [&str; 4] = ["link", "cli_args", "import", "figure"];
 
-/// The default time for each target.
+/// The default fuzzing time per target, in seconds.
 const SECONDS: u32 = 60;
 
 /// Instrumentation for libFuzzer: edge counters, their program counters, and traced comparisons.
@@ -24,8 +24,8 @@ const INSTRUMENTATION: &str = "-Cpasses=sancov-module -Ccodegen-units=1 \
 /// Fuzzes one target or all of them.
 ///
 /// # Errors
-/// When an argument makes no sense, a target cannot be built, or something was found: then the input lies in
-/// `fuzz/artifacts`.
+/// Fails if an argument is invalid, a target cannot be built, or the fuzzer finds a failure. Failing inputs
+/// are saved in `fuzz/artifacts`.
 pub fn run(arguments: &[&str]) -> Done {
     let (targets, seconds) = asked(arguments)?;
     let triple = host()?;
@@ -61,10 +61,11 @@ pub fn run(arguments: &[&str]) -> Done {
     Ok(())
 }
 
-/// Sample logs of every format.
+/// The folder with sample logs in every supported format.
 const LOGS: &str = "tests/logs";
 
-/// Logs that are also seeded with field names. The first byte selects that mode of the target.
+/// Sample logs that are also seeded with a field mapping, as (file name, header). The header's first byte
+/// selects that mode of the fuzz target.
 const WITH_FIELDS: [(&str, &str); 7] = [
     ("causes.json", "4node,,id,,,,causes\n"),
     ("events.json", "4meta.node,stamp,what\n"),
@@ -75,7 +76,8 @@ const WITH_FIELDS: [(&str, &str); 7] = [
     ("tlc-clocks.log", "4,vc\n"),
 ];
 
-/// Seeds the corpus with a log of every format, which random input would not find. The first byte selects plain logs.
+/// Seeds the corpus with a log in every format, which random input would not discover. Each is prefixed with
+/// the byte that selects the target's mode.
 fn seed_logs(corpus: &Path) -> Done {
     let logs = shell::root().join(LOGS);
     let cannot =
@@ -92,10 +94,10 @@ fn seed_logs(corpus: &Path) -> Done {
     Ok(())
 }
 
-/// Where the notation for figures is explained.
+/// The page that documents the figure notation.
 const NOTATION: &str = "www/notation.md";
 
-/// Seeds the corpus with the figures of the notation's page.
+/// Seeds the corpus with the example figures from the notation's documentation.
 fn seed_figures(corpus: &Path) -> Done {
     let cannot = |why: std::io::Error| format!("cannot copy the figures of {NOTATION}: {why}");
     let page = std::fs::read_to_string(shell::root().join(NOTATION)).map_err(cannot)?;
@@ -106,7 +108,7 @@ fn seed_figures(corpus: &Path) -> Done {
     Ok(())
 }
 
-/// The targets and the seconds that were asked for: `[TARGET] [SECONDS]`.
+/// Parses the arguments `[TARGET] [SECONDS]` into the targets to fuzz and the time for each.
 fn asked<'a>(arguments: &[&'a str]) -> Done<(Vec<&'a str>, u32)> {
     let number = |word: &str| word.parse::<u32>().ok().filter(|seconds| *seconds > 0);
     let (named, seconds) = match *arguments {
@@ -134,7 +136,7 @@ fn folder(name: &str) -> PathBuf {
     shell::root().join("fuzz").join(name)
 }
 
-/// The platform that the compiler makes programs for. It is named, so that build scripts are built without counters.
+/// Returns the host's target triple. Passing it as `--target` stops Cargo from instrumenting build scripts.
 fn host() -> Done<String> {
     shell::capture(shell::command("rustc").arg("-vV"))
         .and_then(|said| said.lines().find_map(|line| line.strip_prefix("host: ").map(str::to_owned)))

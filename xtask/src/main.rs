@@ -1,6 +1,7 @@
-//! The project's commands: `cargo xtask serve | build | dist | check | test | ci | bench-… | fuzz`.
+//! The project's development commands:
+//! `cargo xtask serve | build | dist | check | test | ci | bench-… | fuzz`.
 //!
-//! Each installs the tools that it needs, so that one command is enough after rustup.
+//! Each command installs the tools that it needs, so no further setup is required after rustup.
 
 mod bench_browser;
 mod checks;
@@ -16,7 +17,7 @@ mod tools;
 
 use std::process::ExitCode;
 
-/// What a command returns: nothing, or one sentence on what went wrong and what to do about it.
+/// A result whose error is a sentence that tells the user what went wrong and how to fix it.
 type Done<T = ()> = Result<T, String>;
 
 const HELP: &str = "\
@@ -73,7 +74,7 @@ fn main() -> ExitCode {
         ["test", options @ ..] => checks::test(options),
         ["ci", options @ ..] => checks::ci(options),
         ["learn-pages", folder] => page::learn::add_to(folder.as_ref()),
-        // Internal: the background jobs of the checks, the hook in `Trunk.toml`, and `src/build.rs`.
+        // Internal commands, used by background jobs, the hook in `Trunk.toml`, and `src/build.rs`.
         ["job", name] => checks::job(name),
         ["page-for-trunk"] => page::make_for_trunk(),
         ["page-for-program", folder] => page::make(page::Form::Release, folder.as_ref()),

@@ -1,26 +1,27 @@
-//! Builds the page with the compiler and wasm-bindgen's library, and for a release with `wasm-opt` and a minifier.
+//! Builds the web page with Cargo and wasm-bindgen's library. A release also uses `wasm-opt` and a minifier.
 //!
-//! | file | what it is |
+//! | Output | Contents |
 //! |---|---|
-//! | `index.html` | `www/index.html` with the names of the others, and in a release with hashes and the content policy |
-//! | `lightcone-HASH.js`, `lightcone-HASH.wasm` | the program; in a release only its main module |
-//! | `chunk-POINTS-HASH.wasm` | in a release, the code that these split points need |
-//! | `style-HASH.css` | the style sheets in the order of `www/index.html` |
-//! | `lessons/`, `recaps/`, `faults/`, `course.txt`, `glossary.md`, `notation.md`, `matrix.txt`, `teach.md`, `topics.txt` | texts that the page fetches when it shows them |
-//! | `words/en.txt` | the page's own texts, without comments |
-//! | `reference.md` | the sandbox's reference, cut from the manual |
-//! | `editor.js`, `search.js` | the code editor and the course's search, which are loaded at first use |
-//! | `crew.js` | starts the page's own module as a worker |
-//! | `reader.js` | starts the worker that reads logs, a module of its own that is loaded at first use |
-//! | `judge.js` | starts the worker that judges learners' code, likewise |
-//! | `maker.js`, `packer.js` | *Make a course*, and the start of the worker that packs one; likewise |
-//! | `pack.json` | the list of these files, the SCORM launch page and the bundled scripts of the single HTML file |
-//! | `learn/` | in a release, notes and a picture for each lesson, the glossary, and their list |
-//! | `LICENSE-*`, `THIRD-PARTY-NOTICES.txt` | the licences, which every download carries |
-//! | `lightcone.js`, `lightcone.d.ts` | the class for other pages' scripts, under names that stay |
-//! | `*.br`, `*.gz` | in a release, the compressed copies of each file outside `learn/` |
+//! | `index.html` | `www/index.html` with the final file names; in a release, also hashes and the CSP |
+//! | `lightcone-HASH.js`, `lightcone-HASH.wasm` | the application; in a release, only its main module |
+//! | `chunk-POINTS-HASH.wasm` | release only: the code needed by the named split points |
+//! | `style-HASH.css` | all style sheets, concatenated in the order of `www/index.html` |
+//! | `lessons/`, `recaps/`, `faults/`, `course.txt`, `glossary.md` | course content, fetched on demand |
+//! | `notation.md`, `matrix.txt`, `teach.md`, `topics.txt` | other content, fetched on demand |
+//! | `words/en.txt` | the page's UI strings, without comments |
+//! | `reference.md` | the sandbox reference, extracted from the manual |
+//! | `editor.js`, `search.js` | the code editor and the course search, loaded on first use |
+//! | `crew.js` | starts the application's own module as a worker |
+//! | `reader.js` | starts the log parsing worker, a separate module loaded on first use |
+//! | `judge.js` | starts the worker that checks learners' code, loaded on first use |
+//! | `maker.js`, `packer.js` | *Make a course* and its packaging worker, loaded on first use |
+//! | `pack.json` | the file list, the SCORM launch page and the scripts of the single HTML file |
+//! | `learn/` | release only: notes and a picture for each lesson, the glossary, and an index |
+//! | `LICENSE-*`, `THIRD-PARTY-NOTICES.txt` | the licences, included in every download |
+//! | `lightcone.js`, `lightcone.d.ts` | the JavaScript API for other pages, under stable names |
+//! | `*.br`, `*.gz` | release only: compressed copies of each file outside `learn/` |
 //!
-//! Hashes are of the content, so that a browser's cache never serves a stale file.
+//! `HASH` is a content hash, so that a browser's cache never serves a stale file.
 
 pub mod bundle;
 mod catalogue;
@@ -54,29 +55,30 @@ use optimise::{Minifier, Optimiser};
 use split::Chunk;
 use texts::WORDS;
 
-/// Marks trunk's reload script: a placeholder that trunk fills in when it serves the page.
+/// Identifies trunk's reload script, by a placeholder that trunk fills in when it serves the page.
 const TRUNK_MARK: &str = "{{__TRUNK";
 
-/// The kind of build.
+/// The build mode of the web page.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Form {
-    /// Quick to build, without a content policy.
+    /// A fast build without a Content Security Policy.
     Development,
-    /// As small as the installed tools can make it. Without them it is larger, and works.
+    /// A release build, as small as the installed tools allow. Missing tools only make it larger.
     Release,
-    /// A release that fails without the optimiser and the other tools, for the downloads.
+    /// A release build for distribution, which fails if the optimiser or another tool is missing.
     Optimised,
-    /// The same for the checks. It also fails if it cannot be split or is too heavy, and saves time on compression.
+    /// Like `Optimised`, but for the checks. Also fails if code splitting fails or a size limit is exceeded,
+    /// and spends less time on compression.
     Checked,
 }
 
 impl Form {
-    /// Whether a missing tool is an error.
+    /// Returns whether a missing build tool is an error in this mode.
     fn needs_tools(self) -> bool {
         matches!(self, Self::Optimised | Self::Checked)
     }
 
-    /// A sentence on how long the build takes.
+    /// Returns a message that tells the user how long the first build takes.
     pub fn wait(self) -> &'static str {
         if self == Self::Development {
             "The first build takes about 6 minutes on two slow cores; later ones are much quicker."
@@ -86,7 +88,7 @@ impl Form {
     }
 }
 
-/// A built page that is not yet written.
+/// A built page in memory, not yet written to disk.
 struct Page {
     form: Form,
     files: Files,
@@ -94,7 +96,8 @@ struct Page {
 }
 
 impl Page {
-    /// Writes the files, then compresses and checks a release. A release that fails a check stays there to be inspected.
+    /// Writes the files to `folder`, then compresses and checks a release. If a check fails, the files are
+    /// left for inspection.
     fn write(&self, folder: &Path) -> Done {
         self.files.write(folder)?;
         if self.form == Form::Development {
@@ -105,19 +108,19 @@ impl Page {
     }
 }
 
-/// Builds the page in `folder`, whose files are replaced.
+/// Builds the page into `folder`, replacing its contents.
 ///
 /// # Errors
-/// When the program does not compile, a file cannot be read or written, an optimiser fails, a release holds a path of this
-/// machine, or a checked one is too heavy.
+/// Fails if compilation, file access or optimisation fails, if a release contains a local path, or if a
+/// `Checked` build exceeds its size limits.
 pub fn make(form: Form, folder: &Path) -> Done {
     make_for(None, form, folder)
 }
 
-/// The same for the address at which the page will be hosted.
+/// Builds the page into `folder` like [`make`], for hosting at the URL `base`.
 ///
 /// # Errors
-/// As [`make`].
+/// Fails under the same conditions as [`make`].
 pub fn make_for(base: Option<&BaseUrl>, form: Form, folder: &Path) -> Done {
     let page = build(form, base)?;
     if folder.exists() {
@@ -126,10 +129,11 @@ pub fn make_for(base: Option<&BaseUrl>, form: Form, folder: &Path) -> Done {
     page.write(folder)
 }
 
-/// Trunk's `post_build` hook: builds the page in trunk's staging folder, and keeps only trunk's reload script.
+/// Implements trunk's `post_build` hook. Builds the page in trunk's staging folder, keeping only the reload
+/// script from trunk's own output.
 ///
 /// # Errors
-/// As [`make`].
+/// Fails under the same conditions as [`make`].
 pub fn make_for_trunk() -> Done {
     let folder = std::env::var_os("TRUNK_STAGING_DIR")
         .ok_or("trunk calls this and names its folder in TRUNK_STAGING_DIR. Run `cargo xtask build`.")?;
@@ -141,17 +145,18 @@ pub fn make_for_trunk() -> Done {
     let made = fs::read_to_string(folder.join("index.html"))
         .map_err(|why| format!("cannot read what trunk made: {why}"))?;
     if let Some(script) = html::inline_scripts(&made).find(|script| script.contains(TRUNK_MARK)) {
-        // Trunk edits the script as it serves it, so no hash in a content policy can allow it.
+        // Trunk modifies the script when serving it, so no hash in a Content Security Policy can match it.
         let html = html::without_policy(&page.files.text("index.html")?);
         page.files.put("index.html", html.replace("</body>", &format!("<script>{script}</script></body>")));
     }
     page.write(folder)
 }
 
-/// The differences between our page and trunk's, a sentence each. Trunk's reload script does not count.
+/// Compares the page built by xtask (`ours`) with trunk's (`theirs`), ignoring trunk's reload script. Returns
+/// one message per difference.
 ///
 /// # Errors
-/// When a file cannot be read.
+/// Fails if a file cannot be read.
 pub fn differences(ours: &Path, theirs: &Path) -> Done<Vec<String>> {
     let [ours, mut theirs] = [Files::read(ours)?, Files::read(theirs)?];
     let page = theirs.text("index.html")?;
@@ -233,7 +238,7 @@ fn build(form: Form, base: Option<&BaseUrl>) -> Done<Page> {
         true => format!(" integrity=\"{}\"", html::integrity(&files.0[name])),
         false => String::new(),
     };
-    // No `preload` for what the loader fetches: WebKit would download it twice.
+    // Do not preload files that the loader fetches, because WebKit would download them twice.
     head += &format!(
         "\n<link rel=\"modulepreload\" href=\"./{}\" crossorigin{}>",
         main.script,
@@ -254,7 +259,7 @@ fn build(form: Form, base: Option<&BaseUrl>) -> Done<Page> {
         files.0.extend(learn::pages(&site, form)?.0);
     }
     kit::put(&mut files, &main, &workers)?;
-    // After the kit, whose copy of the page must hold in every download.
+    // Do this after writing `pack.json`, whose copy of the page must suit every download format.
     previews::update(&mut files, base)?;
     let by_all =
         ["index.html", &style, &main.script, &main.wasm, WORDS, "icon.svg", "course.txt"].map(str::to_owned);
@@ -263,7 +268,8 @@ fn build(form: Form, base: Option<&BaseUrl>) -> Done<Page> {
     Ok(Page { form, files, loaded })
 }
 
-/// Compiles the page's modules and chunks. They are finished in parallel, because the optimiser uses one core.
+/// Compiles the page's WebAssembly modules and chunks. They are post-processed in parallel, because the
+/// optimiser uses only one core.
 fn modules(form: Form, is_bare: bool, optimiser: Option<&Optimiser>) -> Done<([Module; 4], Vec<Chunk>)> {
     let optimise = |mut module: Module| {
         if let Some(optimiser) = optimiser {
@@ -303,7 +309,7 @@ fn modules(form: Form, is_bare: bool, optimiser: Option<&Optimiser>) -> Done<([M
             None => (whole(name)?, Vec::new()),
         };
         main.script = split::with_linker(&texts::source("linker.js")?, &main.script);
-        // The largest chunk takes as long as all the rest.
+        // Give the largest chunk its own thread, since it takes as long as all the rest.
         chunks.sort_by_key(|chunk| chunk.wasm.len());
         let largest = chunks.len().saturating_sub(1);
         let (rest, largest) = chunks.split_at_mut(largest);

@@ -1,4 +1,4 @@
-//! Runs parts, and sums up their counts and seconds.
+//! Runs checks and summarises their test counts and durations.
 
 use std::process::Command;
 
@@ -7,7 +7,7 @@ use super::slowest;
 use crate::counts::Counts;
 use crate::{Done, say, shell};
 
-/// The results so far.
+/// The accumulated results of the checks run so far.
 pub struct Report {
     watch: say::Stopwatch,
     rows: Vec<String>,
@@ -16,18 +16,18 @@ pub struct Report {
 }
 
 impl Report {
-    /// An empty report.
+    /// Creates an empty report and starts its timer.
     pub fn start() -> Self {
         let watch = say::Stopwatch::start();
         Self { watch, rows: Vec::new(), total: Counts::default(), failed: Vec::new() }
     }
 
-    /// The seconds since the start.
+    /// Returns the seconds elapsed since the report was created.
     pub fn seconds(&self) -> u64 {
         self.watch.seconds()
     }
 
-    /// Runs a part and records the result.
+    /// Runs one named check and records its result.
     pub fn part(&mut self, name: &'static str, title: &str, run: impl FnOnce() -> Done<Counts>) {
         let watch = say::Stopwatch::start();
         let counts = attempt(title, run);
@@ -39,17 +39,17 @@ impl Report {
         self.total += counts;
     }
 
-    /// Lists a part or a job that `--resume` leaves out.
+    /// Records that `--resume` skipped a check or job because it had already passed.
     pub fn resumed(&mut self, name: &str) {
         self.row(name, 0, "not run: it has passed on this tree");
     }
 
-    /// Whether a part has run and failed.
+    /// Returns whether the check called `name` has run and failed.
     pub fn has_failed(&self, name: &str) -> bool {
         self.failed.contains(&name)
     }
 
-    /// Waits for a job, records its seconds, and returns its outcome.
+    /// Waits for a background job, records its duration, and returns its result.
     pub fn join(&mut self, job: Job) -> Done {
         let name = job.name;
         let (outcome, seconds) = job.join();
@@ -61,10 +61,10 @@ impl Report {
         outcome
     }
 
-    /// Prints the summary.
+    /// Prints the summary of all checks.
     ///
     /// # Errors
-    /// Names the parts that failed.
+    /// If any check failed, returns an error that lists the failed checks.
     pub fn finish(mut self) -> Done {
         self.row("total", self.watch.seconds(), "");
         slowest::print();
@@ -79,7 +79,7 @@ impl Report {
     }
 }
 
-/// Announces and runs some checks. An error is printed, and counts as one failure.
+/// Prints `title` and calls `run`. An error is printed and counted as one failure.
 fn attempt(title: &str, run: impl FnOnce() -> Done<Counts>) -> Counts {
     say::step(title);
     run().unwrap_or_else(|why| {
@@ -88,7 +88,7 @@ fn attempt(title: &str, run: impl FnOnce() -> Done<Counts>) -> Counts {
     })
 }
 
-/// One check that passes when its command succeeds.
+/// Runs `command` as a single check that passes if it exits successfully.
 pub fn succeeds(command: &mut Command) -> Counts {
     let outcome = shell::run(command);
     if let Err(why) = &outcome {
@@ -97,7 +97,8 @@ pub fn succeeds(command: &mut Command) -> Counts {
     Counts::check(outcome.is_ok())
 }
 
-/// Runs a test runner and reads its counts with `read`. A runner that fails without counting a failure counts as one.
+/// Runs a test command, parsing each output line with `read`. If the command fails without reporting a failed
+/// test, counts one failure.
 pub fn counted(command: &mut Command, read: fn(&mut Counts, &str)) -> Done<Counts> {
     let mut counts = Counts::default();
     let succeeded = shell::run_reading(command, |line| read(&mut counts, line))?;

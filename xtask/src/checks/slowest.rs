@@ -1,4 +1,4 @@
-//! Collects the times of sweeps and browser test files, for the summary.
+//! Collects the durations of sweeps and browser test files, to list the slowest in the summary.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -6,18 +6,18 @@ use std::sync::Mutex;
 
 use crate::say;
 
-/// How many of each kind are printed.
+/// Number of slowest tests printed per category.
 const LISTED: usize = 10;
 
-/// Seconds and names, by kind.
+/// Recorded test durations by category, as (seconds, test name).
 static TIMES: Mutex<BTreeMap<&str, Vec<(u64, String)>>> = Mutex::new(BTreeMap::new());
 
-/// Records a time. `kind` is a plural, such as "sweeps".
+/// Records a test's duration. `kind` is its category as a plural noun, such as "sweeps".
 pub fn record(kind: &'static str, name: &str, seconds: u64) {
     TIMES.lock().expect("recording does not panic").entry(kind).or_default().push((seconds, name.to_owned()));
 }
 
-/// Prints the slowest of each kind.
+/// Prints the slowest tests of each category.
 pub fn print() {
     for (kind, times) in TIMES.lock().expect("recording does not panic").iter_mut() {
         times.sort_by_key(|(seconds, _)| Reverse(*seconds));

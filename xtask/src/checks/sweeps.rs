@@ -1,4 +1,4 @@
-//! The long native runs, which a plain `cargo test` leaves out: `tests/sweeps`, and the ignored unit tests.
+//! Runs the slow native tests that a plain `cargo test` omits: `tests/sweeps` and the ignored unit tests.
 
 use super::native::{SWEEPS, cargo_test};
 use super::parts::Size;
@@ -7,20 +7,23 @@ use super::slowest;
 use crate::Done;
 use crate::counts::Counts;
 
-/// The tests that submit the challenges' programs. In the full size they take as long as all others, and are a part of their own.
+/// Name filter for the tests that submit solutions to the challenges. With all cases they take as long as all
+/// other slow tests together, so they form a separate check.
 const CHALLENGES: &str = "challenges::";
 
-/// The harness reports times only with this variable. It is set by a runner, since cargo would compile again if it saw it.
-/// Its value is not 1, which would also unlock unstable features in the rustc that some sweeps call.
+/// Cargo configuration that sets `RUSTC_BOOTSTRAP`, without which the test harness does not report timings.
+///
+/// A runner sets the variable, because Cargo would recompile if it saw it. The value is not 1, which would
+/// also unlock unstable features in the `rustc` that some tests invoke.
 const TIMING_RUNNER: &str = "target.'cfg(unix)'.runner=['env', 'RUSTC_BOOTSTRAP=harness']";
 
-/// All of them in the small size, and in the full size all but [`challenges`].
+/// Runs the slow native tests. With `Size::All`, omits those that [`challenges`] runs.
 pub fn common(size: Size) -> Done<Counts> {
     let skipped: &[&str] = if size == Size::All { &["--skip", CHALLENGES] } else { &[] };
     Ok(run(&["--test", SWEEPS], skipped, size)? + run(&["--tests"], &["--ignored"], size)?)
 }
 
-/// The submissions of the challenges' programs.
+/// Runs the slow tests that submit solutions to the challenges.
 pub fn challenges(size: Size) -> Done<Counts> {
     run(&["--test", SWEEPS], &[CHALLENGES], size)
 }
@@ -40,7 +43,7 @@ fn run(targets: &[&str], filter: &[&str], size: Size) -> Done<Counts> {
     })
 }
 
-/// The name and the whole seconds in a test's line.
+/// Parses a test's name and its duration in whole seconds from a line of test output.
 fn timed(line: &str) -> Option<(&str, u64)> {
     let (name, outcome) = line.strip_prefix("test ")?.split_once(" ... ")?;
     Some((name, outcome.rsplit_once('<')?.1.split_once('.')?.0.parse().ok()?))

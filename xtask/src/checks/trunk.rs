@@ -1,4 +1,5 @@
-//! The offline lesson: after one build, `trunk serve` gives xtask's page without a network.
+//! Tests offline use: after one build, `trunk serve` must serve the same page as xtask without network
+//! access.
 
 use std::net::{SocketAddr, TcpListener, TcpStream};
 use std::process::{Child, Command};
@@ -11,23 +12,25 @@ use crate::counts::Counts;
 use crate::page::{self, module};
 use crate::{Done, say, shell, tools};
 
-/// The folder that `Trunk.toml` names.
+/// Trunk's output folder, as set in `Trunk.toml`.
 const DIST: &str = "target/dist-trunk";
 
-/// How long trunk's build may take, which compiles nothing.
+/// Timeout in seconds for trunk's build, which should not need to compile anything.
 const MAX_SECONDS: u32 = 10 * 60;
 
-/// Where cargo, npm, rustup and trunk look for a proxy. npm reads the lower-case names first.
+/// The environment variables from which cargo, npm, rustup and trunk read a proxy. npm prefers the lower-case
+/// names.
 const PROXIES: [&str; 6] =
     ["http_proxy", "https_proxy", "HTTP_PROXY", "HTTPS_PROXY", "CARGO_HTTP_PROXY", "npm_config_https_proxy"];
 
-/// Builds xtask's page, serves by trunk without a network, compares the files, and opens a lesson and a challenge.
+/// Builds the page with xtask, runs `trunk serve` offline, compares the two outputs, and opens a lesson and a
+/// challenge.
 pub fn tests(size: Size) -> Done<Counts> {
     let trunk = tools::cargo_tools::install_trunk()?.join("trunk");
     let browser = tools::browser::install()?;
     tools::rust::wasm_target()?;
     tools::node::install()?;
-    // The small size reuses the build of the WebAssembly tests.
+    // A reduced run reuses the build of the WebAssembly tests.
     let shared = (size == Size::Small).then_some((module::AS_TESTS, "1"));
     tools::rust::components()?;
     shell::run(shell::cargo().args(["xtask", "job", Page::Development.name()]).envs(shared))?;
@@ -51,7 +54,7 @@ pub fn tests(size: Size) -> Done<Counts> {
     Ok(Counts::check(differences.is_empty()) + counted(&mut node, Counts::read_node)?)
 }
 
-/// Sends the command's requests to a proxy on this machine that closes every connection.
+/// Simulates being offline by routing the command's requests to a local proxy that closes every connection.
 fn cut_network(command: &mut Command) -> Done {
     let (proxy, address) = bind()?;
     std::thread::spawn(move || proxy.incoming().for_each(drop));
@@ -60,7 +63,7 @@ fn cut_network(command: &mut Command) -> Done {
     Ok(())
 }
 
-/// A free port of this machine.
+/// Listens on a free loopback port.
 fn bind() -> Done<(TcpListener, SocketAddr)> {
     let bound = TcpListener::bind("127.0.0.1:0").and_then(|it| it.local_addr().map(|address| (it, address)));
     bound.map_err(|why| format!("cannot listen on this machine: {why}"))
@@ -70,7 +73,7 @@ fn bind() -> Done<(TcpListener, SocketAddr)> {
 struct Server(Child);
 
 impl Server {
-    /// Trunk listens once its first build has ended, whether or not that failed.
+    /// Waits until trunk accepts connections, which it does after its first build, even a failed one.
     fn wait_for(&mut self, address: SocketAddr) -> Done {
         for _ in 0..MAX_SECONDS {
             if TcpStream::connect(address).is_ok() {

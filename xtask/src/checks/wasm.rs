@@ -1,4 +1,5 @@
-//! The WebAssembly tests, started as a user starts them. Their settings are in `.cargo/config.toml`.
+//! Runs the WebAssembly tests with the same commands that a user would. Their settings are in
+//! `.cargo/config.toml`.
 
 use std::process::Command;
 
@@ -20,7 +21,7 @@ pub fn tests(size: Size) -> Done<Counts> {
     counted(&mut cargo, Counts::read_cargo)
 }
 
-/// The same through wasm-pack.
+/// Runs the WebAssembly tests in Chromium through wasm-pack.
 pub fn wasm_pack() -> Done<Counts> {
     let mut wasm_pack = shell::command(tools::cargo_tools::install_wasm_pack()?.join("wasm-pack"));
     // wasm-pack does not read `CHROMEDRIVER`, and would download a driver that is not on the search path.
@@ -31,7 +32,8 @@ pub fn wasm_pack() -> Done<Counts> {
     counted(&mut wasm_pack, Counts::read_cargo)
 }
 
-/// Installs the target, wasm-bindgen's test runner and Chromium's driver, and lets a command find them.
+/// Installs the WebAssembly target, wasm-bindgen's test runner and ChromeDriver, and sets up the environment
+/// of `command` to use them.
 pub fn add_runner(command: &mut Command) -> Done {
     tools::rust::wasm_target()?;
     let browser = tools::browser::install()?;

@@ -8,7 +8,7 @@ use crate::dist::Part;
 use crate::shell::Scratch;
 use crate::{Done, shell, tools};
 
-/// Tries the built page in `site`, and its single file.
+/// Runs the WebKit smoke test on the built page in `site` and on its single-file version.
 pub fn tests(site: &Path) -> Done<Counts> {
     tools::browser::install_webkit()?;
     tools::node::install()?;

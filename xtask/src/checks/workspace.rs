@@ -1,4 +1,4 @@
-//! What `check` knows of the repository: the packages and their dependencies from cargo, and the tests that exist.
+//! Describes the repository for `cargo xtask check`: its packages, their dependencies, and its tests.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -12,32 +12,34 @@ use crate::{Done, shell};
 /// A compilation target.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Platform {
-    /// The machine itself.
+    /// The host platform.
     Native,
-    /// The page.
+    /// WebAssembly, for the web page.
     Wasm,
 }
 
-/// The repository's layout.
+/// The repository's packages, dependency graph, tests and lessons.
 #[derive(Default)]
 pub struct Workspace {
-    /// Each package's folder below the root, by the package's name. The root package's is empty.
+    /// Maps each package name to its folder relative to the root. The root package's folder is the empty
+    /// string.
     folders: BTreeMap<String, String>,
-    /// Dependent, dependency, and the platform if it holds for one only.
+    /// Dependency edges, as (dependent, dependency, platform). The platform is `None` if the edge applies to
+    /// both.
     edges: Vec<(String, String, Option<Platform>)>,
-    /// The root package's test binaries, each with its top-level modules that hold tests.
+    /// The root package's test binaries, each with its top-level modules that contain tests.
     pub binaries: BTreeMap<String, BTreeSet<String>>,
-    /// The browser test files, without `.test.mjs`.
+    /// Names of the browser test files, without the `.test.mjs` suffix.
     pub browser: BTreeSet<String>,
-    /// The lessons' ids.
+    /// The IDs of all built-in lessons.
     pub lessons: BTreeSet<String>,
 }
 
 impl Workspace {
-    /// Reads this repository.
+    /// Reads the layout of this repository.
     ///
     /// # Errors
-    /// When cargo cannot read a manifest.
+    /// Fails if Cargo cannot read a manifest.
     pub fn read() -> Done<Self> {
         let mut workspace = Self::from_metadata(&metadata()?);
         let root = shell::root();
@@ -52,7 +54,7 @@ impl Workspace {
         Ok(workspace)
     }
 
-    /// The packages of `cargo metadata --no-deps`.
+    /// Builds the package graph from the output of `cargo metadata --no-deps`.
     pub fn from_metadata(metadata: &Value) -> Self {
         let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
         let root = text(&metadata["workspace_root"]);
@@ -76,18 +78,18 @@ impl Workspace {
         workspace
     }
 
-    /// The names of all packages.
+    /// Returns the names of all packages.
     pub fn packages(&self) -> impl Iterator<Item = &str> {
         self.folders.keys().map(String::as_str)
     }
 
-    /// The innermost package whose folder holds `file`.
+    /// Returns the innermost package whose folder contains `file`.
     pub fn package_of(&self, file: &str) -> Option<&str> {
         let holders = self.folders.iter().filter(|(_, folder)| file.starts_with(*folder));
         holders.max_by_key(|(_, folder)| folder.len()).map(|(name, _)| name.as_str())
     }
 
-    /// A package and all that depend on it on `platform`, directly or not.
+    /// Returns `package` and all packages that transitively depend on it on `platform`.
     pub fn with_dependents<'a>(&'a self, package: &'a str, platform: Platform) -> BTreeSet<&'a str> {
         let (mut found, mut left) = (BTreeSet::new(), vec![package]);
         while let Some(next) = left.pop() {
@@ -106,13 +108,13 @@ fn metadata() -> Done<Value> {
     serde_json::from_str(&json).map_err(|why| format!("cannot read cargo's metadata: {why}"))
 }
 
-/// The names, without extension, of a folder's entries that pass `keep`.
+/// Returns the file stems of the entries in `folder` for which `keep` is true.
 fn stems(folder: &Path, keep: impl Fn(&Path) -> bool) -> BTreeSet<String> {
     let paths = fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path());
     paths.filter(|path| keep(path)).filter_map(|path| Some(path.file_stem()?.to_str()?.to_owned())).collect()
 }
 
-/// Whether a Rust file, or one below a folder, defines a test.
+/// Returns whether `path` is, or recursively contains, a Rust file that defines a test.
 fn has_tests(path: &Path) -> bool {
     if path.is_dir() {
         return !stems(path, has_tests).is_empty();

@@ -1,4 +1,4 @@
-//! Tar in memory. Dates and owners are fixed, so equal files give equal archives.
+//! Creates tar archives in memory. Timestamps and owners are fixed, so the output is reproducible.
 
 use std::io;
 
@@ -7,10 +7,10 @@ use lightcone_pack::archive::{MODIFIED, gzip, mode};
 use crate::Done;
 use crate::page::files::Files;
 
-/// A compressed tar of the files. Those named in `programs` are executable.
+/// Creates a `.tar.gz` of `files`, marking those named in `programs` as executable.
 ///
 /// # Errors
-/// When a name does not fit the format.
+/// Fails if a file name cannot be stored in the tar format.
 pub fn tar_gz(files: &Files, programs: &[&str]) -> Done<Vec<u8>> {
     let write = || -> io::Result<Vec<u8>> {
         let mut tar = tar::Builder::new(Vec::new());

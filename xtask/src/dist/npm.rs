@@ -1,4 +1,5 @@
-//! The npm package of the script class: the page's own module and types, with an entry for Node.
+//! Builds the npm package of the JavaScript API from the page's WebAssembly module and type definitions, with
+//! an entry point for Node.
 
 use super::{hashed, licences, project_file};
 use crate::Done;
@@ -6,16 +7,17 @@ use crate::page::files::Files;
 use crate::page::module::Program;
 use crate::page::split::{SESSION, is_needed_by};
 
-/// The class has a `[Symbol.dispose]`, which TypeScript's default libraries lack.
+/// Header of the type definitions. The exported class uses `[Symbol.dispose]`, which TypeScript's default
+/// libraries lack.
 const TYPES_HEAD: &str = "/// <reference lib=\"esnext.disposable\" />\n";
 
-/// The files of the tarball, below `package/` as npm expects.
+/// Returns the files of the npm tarball, under `package/` as npm expects.
 pub fn package(site: &Files) -> Done<Files> {
     let mut files = licences()?;
     let program = Program { script: "bindings.js".to_owned(), wasm: "./lightcone.wasm".to_owned() };
     files.put("lightcone.js", program.entry(&[]));
     files.put(&program.script, site.text(hashed(site, "lightcone", "js")?)?);
-    // One file, which is all that bundlers' users copy.
+    // Embed the chunks in the module, because users of bundlers copy only this one file.
     let mut module = site.0[hashed(site, "lightcone", "wasm")?].clone();
     for (_, chunk) in site.0.iter().filter(|(name, _)| is_needed_by(SESSION, name)) {
         module.extend(chunk_section(chunk));
@@ -28,7 +30,7 @@ pub fn package(site: &Files) -> Done<Files> {
     Ok(Files(files.0.into_iter().map(|(name, content)| (format!("package/{name}"), content)).collect()))
 }
 
-/// A chunk as the custom section in which `www/linker.js` looks for it.
+/// Wraps a code chunk in the WebAssembly custom section from which `www/linker.js` loads it.
 fn chunk_section(chunk: &[u8]) -> Vec<u8> {
     let content = [b"\x05chunk", chunk].concat();
     // A size in LEB128, padded to five bytes.
@@ -42,7 +44,8 @@ fn manifest(cargo_toml: &str) -> Done<String> {
         .find_map(|line| line.strip_prefix("version = \"")?.strip_suffix('"'))
         .ok_or("Cargo.toml has no `version` below `[package]`.")?;
     let fields = [("$VERSION", version), ("$LICENSE", env!("CARGO_PKG_LICENSE"))];
-    // A template, because the order of the conditions in `exports` matters and `serde_json` sorts keys.
+    // Use a text template, because the order of the conditions in `exports` matters and `serde_json` sorts
+    // keys.
     let template = include_str!("npm/manifest.json").to_owned();
     Ok(fields.iter().fold(template, |text, (name, value)| text.replace(name, value)))
 }

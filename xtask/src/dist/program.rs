@@ -1,4 +1,5 @@
-//! The archive of the native program for this machine's platform, stripped and with the page inside.
+//! Builds the release archive of the native binary for the host platform, stripped and with the page
+//! embedded.
 
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
 use std::fs;
@@ -8,19 +9,19 @@ use super::{archive, licences};
 use crate::page::local_paths::LocalPaths;
 use crate::{Done, say, shell, tools};
 
-/// How the program is compiled.
+/// The build profile of the native binary.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Build {
-    /// Optimised, for download.
+    /// An optimised build for distribution.
     Release,
-    /// From the packages that the native tests have compiled, which takes seconds.
+    /// A build that reuses the native tests' artefacts, and so takes only seconds.
     Checks,
 }
 
-/// The archive's name and content, with the built page in `site` inside the program.
+/// Builds the native binary with the page in `site` embedded. Returns its archive's file name and contents.
 ///
 /// # Errors
-/// When the program does not compile, or a file cannot be read.
+/// Fails if compilation fails or a file cannot be read.
 pub fn package(site: &Path, build: Build) -> Done<(String, Vec<u8>)> {
     let name = format!("lightcone{EXE_SUFFIX}");
     let path = compile(site, build)?.join(&name);
@@ -37,7 +38,7 @@ pub fn package(site: &Path, build: Build) -> Done<(String, Vec<u8>)> {
     Ok((format!("lightcone-{ARCH}-{OS}.{extension}"), content))
 }
 
-/// Returns the folder of the result.
+/// Compiles the native binary and returns the folder that contains it.
 fn compile(site: &Path, build: Build) -> Done<PathBuf> {
     let mut cargo = shell::cargo();
     cargo.args(["build", "--locked", "--bin", "lightcone", "--features", "lightcone/page"]);
@@ -45,7 +46,8 @@ fn compile(site: &Path, build: Build) -> Done<PathBuf> {
     let profile = match build {
         Build::Release => {
             say::step("Building the program (some minutes on two cores)");
-            // Linked statically, or it would need the builder's version of glibc, or VCRUNTIME140.dll.
+            // Link statically, to avoid depending on the build machine's glibc version or on
+            // VCRUNTIME140.dll.
             if OS == "linux" {
                 let target = tools::rust::musl_target()?;
                 cargo.args(["--target", &target]);
@@ -57,7 +59,8 @@ fn compile(site: &Path, build: Build) -> Done<PathBuf> {
             "program"
         }
         Build::Checks => {
-            // An example makes cargo resolve the features of the tests, whose builds it then reuses.
+            // Building an example makes Cargo resolve the same features as for the tests, and so reuse their
+            // artefacts.
             cargo.args(["--example", "own_protocol"]);
             folder.push("debug");
             "test"

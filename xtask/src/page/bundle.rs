@@ -1,6 +1,8 @@
-//! The scripts that are bundled with libraries from npm: the code editor and the course's search. Each opens with their licences.
+//! Bundles the scripts that use npm libraries: the code editor and the course search. Each bundle starts with
+//! the libraries' licences.
 //!
-//! Packages and bundle are kept in the target folder, and made again only when the lock file or a source changes.
+//! Packages and bundles are cached in the target folder, and rebuilt only when the lock file or a source
+//! changes.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -12,37 +14,38 @@ use super::files::Files;
 use crate::tools::node;
 use crate::{Done, say, shell};
 
-/// A folder of `www` with a `main.js` and a lock file, which becomes one script of the page.
+/// A JavaScript project in `www`, with a `main.js` and a lock file, that is bundled into one script.
 pub struct Bundle {
     /// The folder's name in `www` and in the target folder.
     name: &'static str,
-    /// What a page lacks without it.
+    /// The warning to print if the bundle cannot be built, which says what the page will lack.
     lack: &'static str,
-    /// The script of a page that was built without Node.
+    /// The fallback script to use when building without Node.
     plain: &'static str,
 }
 
-/// Its plain script defines no element, so the page's `textarea` stays.
+/// The code editor bundle. Its fallback defines no custom element, so the page keeps a plain `textarea`.
 pub const EDITOR: Bundle = Bundle {
     name: "editor",
     lack: "no code editor: the page works, but has a plain text field in its place.",
     plain: "// This page was built without its code editor.\n",
 };
 
-/// Its plain script defines no element, and the map says so.
+/// The course search bundle. With its fallback, the course map reports that search is unavailable.
 pub const SEARCH: Bundle = Bundle {
     name: "search",
     lack: "no search: the page works, but its course cannot be searched.",
     plain: "// This page was built without its search.\n",
 };
 
-/// All bundles.
+/// All JavaScript bundles of the page.
 pub const ALL: [Bundle; 2] = [EDITOR, SEARCH];
 
-/// The bundler, below a bundle's folder.
+/// Path of esbuild, relative to a bundle's build folder.
 const ESBUILD: &str = "node_modules/esbuild/bin/esbuild";
 
-/// The command of the editor's bundler, if [`Bundle::script`] has installed it and Node is there.
+/// Returns a command that runs the editor bundle's copy of esbuild, if [`Bundle::script`] has installed it
+/// and Node is available.
 pub fn esbuild() -> Option<Command> {
     let script = shell::target_dir().join(EDITOR.name).join(ESBUILD);
     let mut command = shell::command("node");
@@ -51,23 +54,23 @@ pub fn esbuild() -> Option<Command> {
 }
 
 impl Bundle {
-    /// The script's name in the page.
+    /// Returns the bundle's file name in the built site.
     pub fn file(&self) -> String {
         format!("{}.js", self.name)
     }
 
-    /// The script. If it cannot be made, the build warns and the page has the plain one.
+    /// Builds the bundle. If its tools are unavailable, prints a warning and returns the fallback script.
     ///
     /// # Errors
-    /// When the sources do not bundle, or an optimised page would lack them.
+    /// Fails if bundling fails, or if the tools are unavailable and `form` requires them.
     pub fn script(&self, form: Form) -> Done<String> {
         self.script_by("node", form, &shell::target_dir().join(self.name), say::warning)
     }
 
-    /// Installs the packages in the bundle's folder below `target`, and copies its sources there.
+    /// Copies the bundle's sources to its folder under `target` and installs its npm packages there.
     ///
     /// # Errors
-    /// When a file cannot be read or written, or npm fails.
+    /// Fails if a file cannot be read or written, or npm fails.
     pub fn install(&self, target: &Path) -> Done {
         let folder = target.join(self.name);
         let _lock = lock(&folder)?;
@@ -106,7 +109,7 @@ impl Bundle {
         Ok(script)
     }
 
-    /// The files directly in its folder of `www`.
+    /// Reads the files in the bundle's source folder under `www`, without subfolders.
     fn sources(&self) -> Done<Files> {
         let failed = |why| format!("cannot read www/{}: {why}", self.name);
         let mut files = Files::default();
@@ -122,7 +125,8 @@ impl Bundle {
     }
 }
 
-/// Waits for other builds that use the folder, and keeps them out until the file is dropped.
+/// Takes an exclusive lock on a build folder, waiting if necessary. Dropping the returned file releases the
+/// lock.
 fn lock(folder: &Path) -> Done<File> {
     fs::create_dir_all(folder)
         .and_then(|()| File::create(folder.join("build.lock")))
@@ -130,7 +134,8 @@ fn lock(folder: &Path) -> Done<File> {
         .map_err(|why| format!("cannot use {}: {why}", folder.display()))
 }
 
-/// A comment with the licence of each package that is no tool. Packages with the same text share it.
+/// Returns a JavaScript comment with the licences of all non-dev npm packages, grouping packages with
+/// identical licence text.
 fn notices(folder: &Path, lock: &str) -> Done<String> {
     let lock: serde_json::Value = serde_json::from_str(lock)
         .map_err(|why| format!("package-lock.json in {} is no JSON: {why}", folder.display()))?;

@@ -1,11 +1,12 @@
-//! The complete English catalogue, from which a translation starts and against which the page matches it.
+//! Generates the complete English string catalogue. Translators start from it, and the page uses it to match
+//! translations to strings.
 
 use std::collections::BTreeSet;
 use std::fs;
 
 use crate::{Done, shell};
 
-/// Its place in the built page.
+/// Path of the English string catalogue in the built site.
 pub const CATALOGUE: &str = "languages/en/words.txt";
 
 const HEAD: &str = "\
@@ -17,10 +18,11 @@ const HEAD: &str = "\
 const PACKAGES: [&str; 9] =
     ["course", "faults", "programs", "engine", "analysis", "diagram", "app", "exercises", "judge"];
 
-/// The catalogue. Labels come first: they are found by their English text, of which the first translation counts.
+/// Builds the complete English string catalogue. Labels come first, because they are looked up by their
+/// English text and the first translation wins.
 ///
 /// # Errors
-/// When a source cannot be read.
+/// Fails if a source file cannot be read.
 pub fn catalogue() -> Done<String> {
     let read = |path: &str| {
         fs::read_to_string(shell::root().join(path)).map_err(|why| format!("cannot read {path}: {why}"))

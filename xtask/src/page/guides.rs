@@ -1,4 +1,5 @@
-//! The manual as the page shows it below `#teach/guide`: each heading gets an id, and each link an address in the page.
+//! Converts the manual for display in the page under `#teach/guide`, by adding heading IDs and rewriting
+//! links to in-page routes.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -8,7 +9,8 @@ use base64::prelude::BASE64_STANDARD;
 
 use crate::{Done, shell};
 
-/// The guides that *Teach* lists, in order. The page also gets all that they link to.
+/// The manual pages listed on the *Teach* screen, in order. All pages that they link to are included in the
+/// site too.
 const LISTED: [&str; 14] = [
     "lessons",
     "lesson-reference",
@@ -26,13 +28,13 @@ const LISTED: [&str; 14] = [
     "sandbox",
 ];
 
-/// The page looks here for a section that its guide no longer has.
+/// The redirect table for manual sections that have moved.
 const MOVED: &str = include_str!("moved_sections.txt");
 
-/// The guides and their list, by their places in the built page.
+/// Returns the converted manual pages and their index, keyed by path in the built site.
 ///
 /// # Errors
-/// When a linked file cannot be read.
+/// Fails if a linked file cannot be read.
 pub fn guides() -> Done<BTreeMap<String, String>> {
     let listed = LISTED.map(|name| format!("{name}.md"));
     let listed: Vec<String> =
@@ -43,7 +45,7 @@ pub fn guides() -> Done<BTreeMap<String, String>> {
             continue;
         }
         let text = String::from_utf8_lossy(&read(&path)?).into_owned();
-        // As text, which the single file and every pack can hold.
+        // Store pictures as Base64 text, which every package format can hold.
         for picture in text.lines().filter_map(picture) {
             all.insert(format!("guides/{picture}.txt"), BASE64_STANDARD.encode(read(picture)?));
         }
@@ -70,12 +72,12 @@ fn read(path: &str) -> Done<Vec<u8>> {
         .map_err(|why| format!("cannot read docs/{path}, which the manual links to: {why}"))
 }
 
-/// The path of the picture that a line shows.
+/// Returns the image path if `line` is a Markdown WebP image.
 fn picture(line: &str) -> Option<&str> {
     line.strip_prefix("![")?.split_once("](")?.1.strip_suffix(')').filter(|path| path.ends_with(".webp"))
 }
 
-/// The name in the address of a file, by its path from `docs`.
+/// Converts a file's path relative to `docs` into its name in guide URLs.
 fn name(path: &str) -> String {
     slug(
         &path
@@ -90,13 +92,14 @@ fn place(path: &str) -> String {
     format!("guides/{}.md", name(path))
 }
 
-/// A heading's id as GitHub makes it, in the letters that an address in the page may have.
+/// Returns a GitHub-style anchor for a heading, restricted to the characters allowed in the page's routes.
 fn slug(heading: &str) -> String {
     let letters = heading.trim().to_lowercase().replace(' ', "-");
     letters.chars().filter(|it| it.is_ascii_alphanumeric() || *it == '-').collect()
 }
 
-/// A guide with ids and addresses. The files that it links to are added to `wanted`.
+/// Adds heading IDs to a manual page and rewrites its links to in-page routes. Appends the linked files to
+/// `wanted`.
 fn linked(markdown: &str, own: &str, wanted: &mut Vec<String>) -> String {
     let (mut guide, mut fence) = (String::new(), 0);
     for line in markdown.lines() {

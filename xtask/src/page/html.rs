@@ -1,7 +1,7 @@
-//! Text work on the page's HTML: hashes for what it names, and the policy that forbids the rest.
+//! Pure string functions that prepare the page's HTML: integrity hashes, the Content Security Policy, and
+//! script and style tags.
 //!
-//! The input is `www/index.html`, not HTML at large: one tag never spans another, and attributes are quoted. Pure
-//! functions of text.
+//! They handle only `www/index.html`, in which no tag contains another and all attributes are quoted.
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
@@ -9,21 +9,22 @@ pub use lightcone_pack::html::{escape, inline_scripts, put_into_head, style_shee
 use lightcone_pack::html::{hash_source, sheets, tags};
 use sha2::{Digest as _, Sha384};
 
-/// What the page may do, besides running the scripts of its own origin and its inline ones by hash.
-/// Everything not named is forbidden, requests to other hosts above all.
+/// The page's Content Security Policy without `script-src`, which allows same-origin scripts and hashed
+/// inline ones. Everything unlisted is forbidden, in particular requests to other hosts.
 const POLICY: &str = "default-src 'none'; style-src 'self'; img-src 'self' data: blob:; font-src 'self'; \
                       connect-src 'self'; worker-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'";
 
-/// How the policy's element begins.
+/// The start of the Content Security Policy's `meta` tag.
 const POLICY_TAG: &str = "<meta http-equiv=\"Content-Security-Policy\"";
 
-/// The content policy as a `meta` element: static hosts cannot send it as a header.
+/// Returns the Content Security Policy for `html` as a `meta` element, because static hosts cannot send it as
+/// a header.
 pub fn policy(html: &str) -> String {
     let hashes: String = inline_scripts(html).map(|script| format!(" {}", hash_source(script))).collect();
     format!("{POLICY_TAG} content=\"{POLICY}; script-src 'self' 'wasm-unsafe-eval'{hashes}\">")
 }
 
-/// `html` without its content policy, if it has one.
+/// Removes the Content Security Policy tag from `html`, if present.
 pub fn without_policy(html: &str) -> String {
     let mut text = html.to_owned();
     if let Some(tag) = tags(html).find(|tag| html[tag.clone()].starts_with(POLICY_TAG)) {
@@ -32,12 +33,12 @@ pub fn without_policy(html: &str) -> String {
     text
 }
 
-/// What a browser checks of a file before it uses it.
+/// Returns the Subresource Integrity hash of `content`.
 pub fn integrity(content: &[u8]) -> String {
     format!("sha384-{}", BASE64_STANDARD.encode(Sha384::digest(content)))
 }
 
-/// `html` with one style sheet in the place of all.
+/// Replaces all style sheet links in `html` with a single link to `file`.
 pub fn with_style(html: &str, file: &str) -> String {
     let mut text = html.to_owned();
     let places: Vec<_> = sheets(html).collect();
@@ -52,7 +53,7 @@ pub fn with_style(html: &str, file: &str) -> String {
     text
 }
 
-/// `html` in which the script that starts the page stands in full, so that it runs with the first bytes.
+/// Inlines the start-up script in `html`, so that it runs as soon as the HTML arrives.
 pub fn with_start(html: &str, script: &str) -> String {
     html.replace("<script src=\"start.js\"></script>", &format!("<script>{}</script>", script.trim()))
 }
@@ -81,7 +82,7 @@ mod tests {
 
     #[test]
     fn integrity_is_as_browsers_count_it() {
-        // SHA-384 of nothing, from FIPS 180-4's example vectors.
+        // SHA-384 of the empty input, from FIPS 180-4's example vectors.
         let empty = "sha384-OLBgp1GsljhM2TJ+sbHjaiH9txEUvgdDTAzHv2P24donTt6/529l+9Ua0vFImLlb";
         assert_eq!(integrity(b""), empty);
     }

@@ -1,4 +1,5 @@
-//! Prepares the site's `pack.json`, with which `lightcone-pack` makes the downloads: above all the single file's bundled scripts.
+//! Generates the site's `pack.json`, from which `lightcone-pack` creates the downloads. Most of the work is
+//! bundling scripts for the single HTML file.
 
 use std::process::Command;
 
@@ -10,19 +11,20 @@ use super::{bundle, texts};
 use crate::shell::Scratch;
 use crate::{Done, say, shell};
 
-/// The script of *Make a course*, in `www` and in the page.
+/// File name of the script for the *Make a course* tool, both in `www` and in the built site.
 pub const MAKER: &str = "maker.js";
 
-/// The worker to which the page posts its own module.
+/// File name of the worker script that receives and runs the page's own WebAssembly module.
 const CREW: &str = "crew.js";
 
-/// The entry of the scripts that run before the single file's own.
+/// The bundler entry point for the start-up scripts of the single HTML file.
 const START: &str = "single.js";
 
-/// Adds the kit to a page that is otherwise complete. Without Node the build warns, and the kit has no bundles.
+/// Adds `pack.json` to an otherwise complete site. Without Node, prints a warning and omits the script
+/// bundles.
 ///
 /// # Errors
-/// When a source cannot be read, or a script does not bundle.
+/// Fails if a source cannot be read or bundling fails.
 pub fn put(files: &mut Files, main: &Program, workers: &[(&str, Program)]) -> Done {
     let single = bundle::esbuild().map(|esbuild| bundles(esbuild, files, main, workers)).transpose()?;
     if single.is_none() {

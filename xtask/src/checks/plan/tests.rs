@@ -1,4 +1,5 @@
-//! The mapping from files to checks, on a small made-up workspace, and its fixed names against the real one.
+//! Tests the mapping from files to checks on a mock workspace, and verifies its hard-coded names against the
+//! real one.
 
 use serde_json::{Value, json};
 
@@ -44,7 +45,7 @@ fn workspace() -> Workspace {
     workspace
 }
 
-/// The plan's lines, joined by semicolons.
+/// Returns the checks selected for the space-separated `files`, joined by semicolons.
 fn chosen(files: &str) -> String {
     let text = Plan::new(&workspace(), &Vec::from_iter(set(files))).to_string();
     text.lines().skip(1).map(str::trim).collect::<Vec<_>>().join("; ")
