@@ -118,7 +118,7 @@ mod tests {
     }
 
     #[test]
-    fn a_filter_excuses_filtered_tests_and_no_ignored_ones() {
+    fn filtered_run_counts_only_ignored_tests_as_skipped() {
         let line =
             "test result: ok. 5 passed; 0 failed; 1 ignored; 0 measured; 7 filtered out; finished in 0.01s";
         let [mut whole, mut filtered] = [Counts::default(); 2];
@@ -138,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_without_tests_is_not_good() {
+    fn run_without_tests_does_not_pass() {
         assert!(!Counts::default().is_good());
         assert!(Counts::check(true).is_good());
         assert!(!Counts::check(false).is_good());

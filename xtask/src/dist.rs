@@ -182,7 +182,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn without_a_part_all_are_made() {
+    fn all_downloads_are_built_by_default() {
         assert_eq!(Options::parse(&[]).unwrap().parts.len(), PARTS.len());
         let options = Options::parse(&["html", "--site", "page"]).unwrap();
         assert_eq!(options.parts, [Part::Html]);
@@ -190,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn bad_input_is_refused_with_the_way_out() {
+    fn invalid_options_are_rejected_with_advice() {
         assert!(Options::parse(&["pdf"]).unwrap_err().contains("the parts site, html"));
         assert!(Options::parse(&["--out"]).unwrap_err().contains("behind `--out`"));
         let base = |words: &[&str]| Options::parse(words).map(|options| options.base);
@@ -206,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn a_hashed_file_is_found_only_if_it_is_the_only_one() {
+    fn hashed_file_lookup_requires_a_unique_match() {
         let mut files = Files::default();
         files.put("judge.js", String::new());
         assert!(hashed(&files, "judge", "js").unwrap_err().contains("has 0 files"));

@@ -148,7 +148,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_target_a_time_both_or_neither_may_be_given() {
+    fn target_and_duration_arguments_are_optional() {
         assert_eq!(asked(&[]), Ok((TARGETS.to_vec(), SECONDS)));
         assert_eq!(asked(&["5"]), Ok((TARGETS.to_vec(), 5)));
         assert_eq!(asked(&["link"]), Ok((vec!["link"], SECONDS)));
@@ -159,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn the_import_corpus_begins_with_a_log_of_every_format() {
+    fn import_corpus_is_seeded_with_the_sample_logs() {
         let corpus = std::env::temp_dir().join(format!("lightcone-corpus-{}", std::process::id()));
         std::fs::create_dir_all(&corpus).expect("a folder");
         seed_logs(&corpus).expect("the logs are there");
@@ -170,7 +170,7 @@ mod tests {
     }
 
     #[test]
-    fn the_targets_are_those_of_the_manifest() {
+    fn target_list_matches_the_fuzz_manifest() {
         let manifest = std::fs::read_to_string(folder("Cargo.toml")).expect("the manifest is there");
         let named = manifest.lines().filter_map(|line| line.strip_prefix("path = \"fuzz_targets/"));
         let named: Vec<&str> = named.filter_map(|rest| rest.strip_suffix(".rs\"")).collect();

@@ -54,7 +54,7 @@ mod tests {
     use super::timed;
 
     #[test]
-    fn only_a_finished_test_has_a_time() {
+    fn duration_is_parsed_only_for_finished_tests() {
         assert_eq!(timed("test raft::bugs ... ok <61.902s>"), Some(("raft::bugs", 61)));
         assert_eq!(timed("test raft::bugs ... FAILED <0.002s>"), Some(("raft::bugs", 0)));
         assert_eq!(timed("test raft::bugs has been running for over 60 seconds"), None);

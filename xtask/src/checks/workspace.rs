@@ -129,7 +129,7 @@ mod tests {
     use crate::checks::native::{IN_UNITS, SWEEPS, UNITS};
 
     #[test]
-    fn a_plain_cargo_test_has_every_package_with_native_tests_and_no_sweep() {
+    fn plain_cargo_test_covers_all_native_tests_except_sweeps() {
         let metadata = metadata().expect("the manifests");
         let defaults = metadata["workspace_default_members"].as_array().expect("a list");
         for package in metadata["packages"].as_array().expect("a list") {
@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn units_has_every_test_program_of_its_packages() {
+    fn units_package_includes_every_target_of_its_packages() {
         let metadata = metadata().expect("the manifests");
         let roots = |names: &[&str]| {
             let packages = metadata["packages"].as_array().expect("a list").iter();

@@ -55,13 +55,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_chunks_section_has_its_size_and_name() {
+    fn chunk_section_starts_with_its_size_and_name() {
         let section = chunk_section(&[7; 200]);
         assert_eq!(section[..13], *b"\0\xce\x81\x80\x80\0\x05chunk\x07");
     }
 
     #[test]
-    fn the_version_is_that_of_the_root_package() {
+    fn npm_version_comes_from_the_root_package() {
         let toml = "[workspace.package]\nversion = \"9.9.9\"\n[package]\nname = \"a\"\nversion = \"1.2.3\"\n";
         let manifest: serde_json::Value = serde_json::from_str(&manifest(toml).unwrap()).unwrap();
         assert_eq!(manifest["version"], "1.2.3");

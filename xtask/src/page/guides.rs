@@ -145,7 +145,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn headings_and_links_change_and_code_stays() {
+    fn headings_and_links_are_rewritten_outside_code() {
         let code = "````\n```\n## A [b](c.md)\n```\n````\n`[d](#e)` [f](https://g.org/)\n";
         let mut wanted = Vec::new();
         assert_eq!(linked(code, "own.md", &mut wanted), code);
@@ -157,7 +157,7 @@ mod tests {
     }
 
     #[test]
-    fn the_page_has_every_page_of_the_manual() {
+    fn site_includes_every_manual_page() {
         let all = guides().unwrap();
         for entry in fs::read_dir(shell::root().join("docs")).unwrap() {
             let file = entry.unwrap().file_name().into_string().unwrap();
@@ -166,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn every_link_to_a_guide_leads_to_its_heading() {
+    fn every_guide_link_targets_an_existing_heading() {
         let all = guides().unwrap();
         let teach = crate::page::texts::source("teach.md").unwrap();
         let links = all.values().chain([&teach]).flat_map(|text| text.split("](#teach/guide/").skip(1));

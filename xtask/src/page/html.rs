@@ -75,20 +75,20 @@ mod tests {
     }
 
     #[test]
-    fn only_the_policy_is_taken_out() {
+    fn removing_the_policy_leaves_the_rest_unchanged() {
         assert_eq!(without_policy(&PAGE.replace("</head>", &format!("{}</head>", policy(PAGE)))), PAGE);
         assert_eq!(without_policy(PAGE), PAGE);
     }
 
     #[test]
-    fn integrity_is_as_browsers_count_it() {
+    fn integrity_hash_matches_the_sha384_test_vector() {
         // SHA-384 of the empty input, from FIPS 180-4's example vectors.
         let empty = "sha384-OLBgp1GsljhM2TJ+sbHjaiH9txEUvgdDTAzHv2P24donTt6/529l+9Ua0vFImLlb";
         assert_eq!(integrity(b""), empty);
     }
 
     #[test]
-    fn one_style_sheet_stands_for_all_and_the_script_in_the_page() {
+    fn style_sheets_are_merged_and_the_start_script_inlined() {
         assert_eq!(style_sheets(PAGE), ["a.css", "b.css"]);
         let page = with_start(&with_style(PAGE, "all.css"), "go();\n");
         assert!(

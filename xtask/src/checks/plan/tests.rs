@@ -52,7 +52,7 @@ fn chosen(files: &str) -> String {
 }
 
 #[test]
-fn a_package_brings_its_dependents_and_leaves_the_sweeps() {
+fn package_change_selects_dependents_but_not_sweeps() {
     assert_eq!(
         chosen("src/import/a.rs"),
         "formatting; native clippy; wasm clippy; unit tests: lightcone, cli, import; \
@@ -62,7 +62,7 @@ fn a_package_brings_its_dependents_and_leaves_the_sweeps() {
 }
 
 #[test]
-fn the_command_line_needs_nothing_of_the_page() {
+fn cli_change_selects_no_wasm_or_browser_checks() {
     assert_eq!(
         chosen("src/cli/matrix.rs"),
         "formatting; native clippy; unit tests: lightcone, cli; tests/released; tests/system; tests/web"
@@ -70,7 +70,7 @@ fn the_command_line_needs_nothing_of_the_page() {
 }
 
 #[test]
-fn the_page_gets_wasm_clippy_and_the_browser_tests_of_its_topic() {
+fn ui_change_selects_wasm_clippy_and_related_browser_tests() {
     assert_eq!(
         chosen("src/web/session/pictures/diagram/tip.rs"),
         "formatting; native clippy; wasm clippy; tests/system: tidy; \
@@ -85,13 +85,13 @@ fn the_page_gets_wasm_clippy_and_the_browser_tests_of_its_topic() {
 }
 
 #[test]
-fn topics_are_limited_to_the_most_edited_and_never_need_a_release() {
+fn related_browser_tests_are_capped_and_exclude_release_only_files() {
     let files = "src/web/write.rs src/web/write/a.rs src/web/session/lab/logs.rs src/web/session/lab/matrix.rs src/web/session/pictures/network.rs src/web/loading.rs";
     assert!(chosen(files).contains("development page: logs, matrix, page, write;"), "{}", chosen(files));
 }
 
 #[test]
-fn the_folder_of_the_session_is_no_topic() {
+fn session_folder_name_does_not_select_the_session_tests() {
     let mut workspace = workspace();
     workspace.browser.insert("session".to_owned());
     let browser = |file: &str| Plan::new(&workspace, &[file.to_owned()]).browser;
@@ -100,7 +100,7 @@ fn the_folder_of_the_session_is_no_topic() {
 }
 
 #[test]
-fn a_lesson_is_played_alone_and_a_deleted_one_is_not() {
+fn changed_lesson_is_played_unless_it_was_deleted() {
     let native = "tests/released; tests/system: guided, lessons, tidy";
     assert_eq!(
         chosen("www/lessons/ghost.md"),
@@ -114,7 +114,7 @@ fn a_lesson_is_played_alone_and_a_deleted_one_is_not() {
 }
 
 #[test]
-fn an_edited_browser_test_runs_on_the_page_that_it_needs() {
+fn edited_browser_test_selects_the_build_it_needs() {
     let lints = "ESLint and tsc; tests/system: tidy";
     assert_eq!(
         chosen("tests/browser/logs.test.mjs"),
@@ -129,7 +129,7 @@ fn an_edited_browser_test_runs_on_the_page_that_it_needs() {
 }
 
 #[test]
-fn an_edited_test_module_runs_alone_and_a_helper_brings_its_binary() {
+fn edited_test_selects_its_module_and_a_helper_the_whole_binary() {
     assert!(chosen("tests/system/cli/a.rs").ends_with("tests/system: cli, tidy"));
     assert!(chosen("tests/system/helper.rs").ends_with("clippy; tests/system"));
     assert!(chosen("tests/sweeps/swarm.rs").contains("tests/sweeps: swarm"));
@@ -138,7 +138,7 @@ fn an_edited_test_module_runs_alone_and_a_helper_brings_its_binary() {
 }
 
 #[test]
-fn docs_tools_and_manifests_have_their_checks() {
+fn docs_tools_and_manifests_select_their_checks() {
     assert_eq!(chosen("README.md docs/cli.md"), "xtask's tests; tests/system: docs, tidy");
     assert_eq!(chosen("www/my-course/course.txt www/my-course/a.js"), "tests/system: tidy");
     assert_eq!(chosen("LICENSE-MIT"), "tests/system: tidy");
@@ -152,7 +152,7 @@ fn docs_tools_and_manifests_have_their_checks() {
 }
 
 #[test]
-fn the_long_parts_are_chosen_by_their_files() {
+fn slow_checks_are_triggered_by_specific_paths() {
     assert_eq!(chosen("benches/orders.rs"), "the benchmarks' lints; tests/system: tidy");
     assert_eq!(
         chosen("docs/scripting.md"),
@@ -167,7 +167,7 @@ fn the_long_parts_are_chosen_by_their_files() {
 }
 
 #[test]
-fn what_is_not_chosen_is_named() {
+fn omitted_checks_are_listed() {
     let workspace = workspace();
     let left = Plan::new(&workspace, &["www/lessons/ghost.md".to_owned()]).left_out();
     for name in ["trunk", "tests/sweeps", "the rest of tests/system", "9 browser test files"] {
@@ -177,7 +177,7 @@ fn what_is_not_chosen_is_named() {
 }
 
 #[test]
-fn the_fixed_names_exist_in_this_repository() {
+fn hard_coded_names_exist_in_the_repository() {
     let real = Workspace::read().expect("the repository can be read");
     for name in
         TOPICS.map(|(_, name)| name).into_iter().chain(RELEASE_ONLY).chain([ALL_LESSONS, "harness", "page"])
