@@ -1,4 +1,5 @@
-//! Submissions that are judged once, however many tests make them.
+//! Caches the results of challenge submissions, so that a submission used by several tests is judged only
+//! once.
 
 use lightcone::app::{Model, screen};
 use lightcone::scenes::RunSpec;
@@ -6,13 +7,14 @@ use lightcone_course::challenge::{self, Outcome};
 
 use crate::memo::Memo;
 
-/// The outcome on one thread.
+/// Judges a challenge submission on a single thread and caches the outcome. `first` is the submission's first
+/// run.
 pub fn outcome(first: &RunSpec) -> Outcome {
     static OUTCOMES: Memo<Outcome> = Memo::new();
     OUTCOMES.get(screen::run_link(first.clone()), || challenge::submit(first, Some(1)))
 }
 
-/// Submits the text on screen, and hands the outcome back as the page's workers do.
+/// Submits the program in the editor and passes the outcome back to the model, as the page's web workers do.
 pub fn submit(model: &mut Model) {
     model.submit();
     if let Some(first) = model.submitted().cloned() {

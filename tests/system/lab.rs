@@ -1,4 +1,4 @@
-//! The Lab: its menu, playback and claims, and a lesson in it.
+//! Tests of the Lab (the page with all controls): its scene menu, playback, claims, and lessons opened in it.
 
 use std::collections::BTreeSet;
 
@@ -15,7 +15,8 @@ use lightcone::sim::{Act, EventKind};
 
 use crate::instruments::{DESKTOP, PHONE, texts};
 
-/// The Lab after a step that draws only some lanes, for each lesson that has one.
+/// Yields a model for each lesson with a step that hides some nodes' lanes. Each model has opened that step
+/// and then switched to the Lab.
 fn after_hiding_lanes() -> impl Iterator<Item = Model> {
     syllabus::topics().filter_map(|topic| {
         let staged = crate::course::lesson(topic.id);
@@ -102,7 +103,7 @@ fn chosen(id: &str, is_calm: bool) -> Model {
     model
 }
 
-/// Plays to the end in frames of 100 ms, and counts them.
+/// Plays the run to the end in 100 ms frames, calling `look` before each frame. Returns the number of frames.
 fn play(model: &mut Model, mut look: impl FnMut(&Model)) -> u32 {
     let mut frames = 0;
     while model.is_moving() {
@@ -119,13 +120,14 @@ fn the_menu_has_each_scene_and_lesson_once_and_each_opens_playing() {
     let ids: Vec<&str> = groups.iter().flat_map(|(_, entries)| entries).map(|(id, _)| id.as_str()).collect();
     let mut all: BTreeSet<_> =
         scenes::ALL.iter().map(|scene| scene.id).chain(syllabus::topics().map(|topic| topic.id)).collect();
-    // The lesson `delivery` runs programs. The other legacy scenes have successors.
+    // `delivery` stays in the menu as a lesson that runs sandbox programs. The other legacy scenes have been
+    // replaced.
     all.retain(|id| !scenes::is_legacy(id) || *id == "delivery");
     assert!(chosen("delivery", false).program().is_some());
     assert_eq!((ids.len(), ids.iter().copied().collect()), (all.len(), all));
     for id in ids {
         let model = chosen(id, false);
-        // The opening scene is shown whole.
+        // The opening scene, `debris`, shows its complete run instead of playing it.
         assert!(model.is_moving() == (id != "debris") && !model.trace().is_empty(), "{id}");
         assert_ne!(screen::caption(&model).text, "Nothing has happened yet.", "{id}");
         assert_eq!(menu::chosen(&model), id);
@@ -147,7 +149,7 @@ fn playback_and_forecast_agree_with_the_plain_run() {
     for scene in scenes::ALL {
         let (mut model, mut plain) = (chosen(scene.id, false), RunSpec::of(scene).start());
         if model.scene().id != scene.id {
-            // Its entry in the menu opens the lesson's program.
+            // This scene's menu entry opens the lesson's program instead, so open the scene directly.
             model = Model::new(scene);
             lightcone::app::shell::fill_lab(&mut model);
         }
@@ -229,12 +231,13 @@ fn no_scene_opens_with_its_events_in_one_column() {
             let (trace, lanes) = (model.trace(), model.view.drawn_lanes());
             let shown = trace.events().filter(|it| lanes.is_empty() || lanes.contains(&trace.node(*it)));
             let instants: Vec<f64> = shown.map(|event| trace.at(event).0 as f64).collect();
-            // What happens within a fifth of a millisecond is simultaneous, and shares a column.
+            // Events within 0.2 ms of each other count as simultaneous and may share a column.
             let (first, last) = instants.first().zip(instants.last()).filter(|(a, b)| *b - *a > 2e5)?;
             let frame = cache.stage(&model, &model.lab_view(DESKTOP), 0.0).picture.frame;
             Some((frame.x(*last) - frame.x(*first)) / (frame.right - frame.left))
         };
-        // The share of the axis between the first event and the last, in the first turns.
+        // For each of the first few turns, the fraction of the time axis between the first event and the
+        // last.
         let shares: Vec<f64> = (1..100).filter_map(spread).take(8).collect();
         if shares.iter().any(|share| *share < 0.05) || shares.get(7).is_none_or(|share| *share < 0.4) {
             crowded.push(format!("{id}: {shares:.2?}"));

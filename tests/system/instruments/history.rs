@@ -1,4 +1,5 @@
-//! The instrument `history`: its points against the checker, by brute force on small histories.
+//! Tests of the `history` instrument. On small histories, a brute-force search over its draggable
+//! linearization points must agree with the linearizability checker.
 
 use std::fmt::Write as _;
 
@@ -46,7 +47,9 @@ fn is_linearizable(model: &Model) -> bool {
     History::of(model.trace()).judge(Level::Linearizable).is_kept()
 }
 
-/// Tries every order of the remaining handles, each point as early as its track and the point before it allow.
+/// Returns whether some ordering of the remaining linearization points (`rest`) explains every read. Each
+/// point is dragged to the earliest position that its operation and the previous point allow. `after` is the
+/// x coordinate of the previous point.
 fn can_explain(model: &mut Model, rest: &[Handle], after: f64) -> bool {
     if rest.is_empty() {
         return is_explained(&shown(model, DESKTOP));
@@ -60,7 +63,8 @@ fn can_explain(model: &mut Model, rest: &[Handle], after: f64) -> bool {
     })
 }
 
-/// Some placing explains every read exactly if the checker finds an order, and no point leaves its bar.
+/// Asserts that the linearization points can be arranged to explain every read if and only if the history is
+/// linearizable, and that no point can be dragged outside its operation's bar.
 fn check(model: &mut Model) {
     let (first, is_kept) = (shown(model, DESKTOP), is_linearizable(model));
     assert_eq!(can_explain(model, &first.handles, 0.0), is_kept, "{:?}", first.twin);
@@ -156,7 +160,8 @@ fn a_long_history_shows_the_neighbours_of_its_witness_or_an_end_that_works() {
     }
 }
 
-/// A log in which each of the turns calls a client's next operation, or answers its open one. Some stay open.
+/// Builds a Jepsen history of at most five operations. Each entry of `turns` completes a client's pending
+/// operation or, if there is none, invokes a new one. Some operations may remain pending.
 fn random_log(turns: &[(usize, u8, u8, u8)]) -> String {
     let (mut log, mut open, mut calls) = (String::new(), [const { None::<(&str, String)> }; 3], 0);
     for &(client, kind, one, other) in turns {

@@ -1,4 +1,5 @@
-//! The instrument `logs` shows the servers' state, which is checked against their memory and the trace's events.
+//! Tests that the replicated logs drawn by the `logs` instrument match the servers' state and the events in
+//! the trace.
 
 use lightcone::app::instrument::InstrumentMsg;
 use lightcone::app::picture::PictureCache;
@@ -22,7 +23,7 @@ pub(super) fn open(name: &str, text: &str, is_calm: bool) -> Model {
     model
 }
 
-/// The free cluster, with its logs as a table.
+/// Opens the free-play Raft cluster with the `logs` instrument shown. `is_calm` enables reduced motion.
 fn free_logs(is_calm: bool) -> Model {
     let mut model = open("cluster.md", CLUSTER_LESSON, is_calm);
     model.update(Msg::Instrument(InstrumentMsg::Show(Some(InstrumentKind::Logs))));
@@ -38,7 +39,7 @@ pub(super) fn wait_for(model: &mut Model, millis: u64) {
     model.update(Msg::Hand(HandMsg::GoTo(model.shown_now() + Duration::millis(millis))));
 }
 
-/// The number on the last event of a node with this word.
+/// Returns the number in the label of the node's most recent event named `word`, if any.
 fn last(model: &Model, node: NodeId, word: &str) -> Option<u32> {
     let trace = model.trace();
     trace
@@ -47,14 +48,14 @@ fn last(model: &Model, node: NodeId, word: &str) -> Option<u32> {
         .and_then(|it| trace.label_number(it))
 }
 
-/// The index of the column in which a point lies, by the headings.
+/// Returns the log index whose column heading is nearest to the coordinate `x`.
 pub fn index_at(instrument: &Instrument, x: f64) -> usize {
     let headings = texts(&instrument.drawing, "log-heading").into_iter();
     let indices = headings.filter_map(|(text, area)| Some((text.parse().ok()?, (area.middle().x - x).abs())));
     indices.min_by(|a, b| a.1.total_cmp(&b.1)).expect("an index").0
 }
 
-/// The boxes of a class in a server's row, by their indices.
+/// Returns the log indices of the cells drawn with the given class in a server's row.
 pub fn boxes(instrument: &Instrument, node: NodeId, class: &str) -> Vec<usize> {
     let row = instrument.targets.iter().find(|it| it.action == Action::Node(node)).expect("a row").area;
     let figures = instrument.drawing.layers.iter().flatten().filter(|it| it.class == class);
@@ -72,7 +73,7 @@ pub fn boxes(instrument: &Instrument, node: NodeId, class: &str) -> Vec<usize> {
     all
 }
 
-/// The indices behind which a commit mark crosses a server's row.
+/// Returns the log indices after which a commit marker is drawn in a server's row.
 pub fn commit_marks(instrument: &Instrument, node: NodeId) -> Vec<usize> {
     let row =
         instrument.targets.iter().find(|target| target.action == Action::Node(node)).expect("a row").area;
@@ -91,7 +92,8 @@ fn has_red_overwrite(instrument: &Instrument) -> bool {
     tags.flat_map(|figure| &figure.shapes).any(|(_, style)| style.stroke == Some(Tone::Lost))
 }
 
-/// A server's commit index, or less if a bug has made it overwrite what it had applied.
+/// Returns a server's commit index, or a lower index if a bug has made the server overwrite entries that it
+/// had already applied.
 fn committed(model: &Model, node: NodeId, server: &Server) -> usize {
     let (trace, mut committed) = (model.trace(), server.commit_index());
     let own = trace.events().rev().filter(|event| trace.node(*event) == node);
@@ -133,7 +135,8 @@ fn check_running(model: &Model, instrument: &Instrument, node: NodeId, row: &[St
     assert_eq!(commit_marks(instrument, node), Vec::from_iter(solid.last().copied()), "{place}");
 }
 
-/// Compares the instrument with the run, and returns how many overwritten entries and crashed servers it shows.
+/// Asserts that the `logs` instrument matches the simulation state. Returns the number of servers shown with
+/// overwritten entries and the number shown as crashed.
 fn check(model: &Model, name: &str) -> (usize, usize) {
     let (instrument, engine, trace) = (shown(model, DESKTOP), model.engine(), model.trace());
     let nodes = NodeId::first(trace.nodes());
@@ -180,7 +183,8 @@ fn check(model: &Model, name: &str) -> (usize, usize) {
     seen
 }
 
-/// Checks every turn up to the present, backwards and then forwards.
+/// Runs `check` at every turn from the current one back to the start, then at every seventh turn going
+/// forwards. Returns the total counts of overwritten logs and crashed servers seen.
 fn check_all_turns(model: &mut Model, name: &str) -> (usize, usize) {
     let (end, mut seen) = (model.position().turn, (0, 0));
     for turn in (0..=end).rev().chain((0..=end).step_by(7)) {
@@ -195,7 +199,7 @@ fn check_all_turns(model: &mut Model, name: &str) -> (usize, usize) {
 fn every_turn_of_a_lesson_s_run_shows_the_servers_state() {
     let (mut steps, mut overwritten) = (0, 0);
     let present = crate::lessons::staged_lessons().map(|(topic, lesson)| (topic.id, lesson));
-    // Teachers keep copies of these, which show their elections as logs.
+    // Teachers keep copies of these released lessons, which show elections with the `logs` instrument.
     let released = ["448f7403/raft", "448f7403/raft-partial"].map(|name| (name, crate::course::lesson(name)));
     for (name, lesson) in present.chain(released).filter(|(_, lesson)| lesson.scene.id == "raft") {
         for (id, staging) in lesson.ids.all().iter().zip(&lesson.staging) {

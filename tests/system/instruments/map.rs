@@ -1,4 +1,5 @@
-//! The instrument `map` and the pass of `cluster`, on the two incidents that they draw.
+//! Tests of the `map` instrument and of the satellite pass window in the `cluster` instrument, using the
+//! `telemetry` and `antarctica` lessons.
 
 use lightcone::app::beats::BeatMsg;
 use lightcone::app::{LessonMsg, Model, Msg};

@@ -1,4 +1,5 @@
-//! The instrument `queue` shows exactly what waits, by counts that do not share its sources.
+//! Tests that the `queue` instrument shows exactly the queued items. The expected queues are computed from
+//! different data than the instrument uses.
 
 use std::collections::VecDeque;
 
@@ -14,7 +15,7 @@ use lightcone::sim::{EventKind, Outcome, Trace};
 use super::{DESKTOP, PHONE, asked, faults, shown, solved, texts};
 use crate::lessons::pictures::wait;
 
-/// The Lab at the end of a run, with the queue open.
+/// Runs a scene to the end in the Lab and shows the `queue` instrument. `broken` lists the faults to enable.
 fn lab(scene: &str, seed: u64, dials: &[(&str, i64)], broken: &[&str]) -> Model {
     let mut model = Model::new(scenes::find(scene).expect("a scene"));
     model.update(Msg::Seed(seed.to_string()));
@@ -30,7 +31,8 @@ fn lab(scene: &str, seed: u64, dials: &[(&str, i64)], broken: &[&str]) -> Model 
     model
 }
 
-/// Goes back through a run in strides, and sums what the check returns.
+/// Rewinds the run `stride` turns at a time, calls `check` at each position, and returns the sum of its
+/// results.
 fn going_back(model: &mut Model, stride: usize, check: impl Fn(&Model) -> usize) -> usize {
     let mut sum = 0;
     for turn in (0..=model.position().turn).rev().step_by(stride) {
@@ -40,7 +42,7 @@ fn going_back(model: &mut Model, stride: usize, check: impl Fn(&Model) -> usize)
     sum
 }
 
-/// The classes of the boxes that wait, from right to left on screen.
+/// Returns the drawing class of each queued item's box, ordered from right to left on screen.
 fn boxes(instrument: &Instrument) -> Vec<&'static str> {
     let figures = instrument.drawing.layers.iter().flatten();
     let waiting = figures.filter(|it| ["queue-first", "queue-repeat", "queue-abandoned"].contains(&it.class));
@@ -54,7 +56,7 @@ fn boxes(instrument: &Instrument) -> Vec<&'static str> {
     boxes.into_iter().map(|it| it.1).collect()
 }
 
-/// The labels of the twin's waiting items, in order.
+/// Returns the labels of the queued items in the instrument's text alternative, in order.
 fn listed(instrument: &Instrument) -> Vec<String> {
     instrument
         .twin
@@ -77,7 +79,10 @@ fn events<'a>(trace: &'a Trace, kind: EventKind, word: &'a str) -> impl Iterator
     trace.events().filter(move |it| trace.kind(*it) == kind && trace.label_word(*it) == word)
 }
 
-/// What waits before a link and how much it has refused, by replaying the fates; the instrument asks the packets in flight.
+/// Returns the messages queued at a link and the number that the link has dropped.
+///
+/// This replays the trace's per-hop records, so it is independent of the instrument, which inspects the
+/// packets in flight.
 fn link_queue(model: &Model, from: &str, to: &str) -> (Vec<MessageId>, usize) {
     let (trace, links) = (model.trace(), &model.engine().topology().links);
     let link = links.iter().position(|it| (trace.name(it.from), trace.name(it.to)) == (from, to));
@@ -132,7 +137,11 @@ fn a_link_shows_what_its_fates_say_at_every_turn() {
     assert!(going_back(&mut pipelined, 1, |model| check_link(model, "S", "G")) > 0);
 }
 
-/// The sends of what waits at a server, by replaying its events; the instrument reads its card.
+/// Returns the send events of the requests queued at `server`. A request is dequeued when the server sends a
+/// message labelled `leaves`.
+///
+/// This replays the server's events, so it is independent of the instrument, which reads the server's state
+/// panel.
 fn server_queue(trace: &Trace, server: &str, leaves: &str) -> VecDeque<EventId> {
     let mut queue = VecDeque::new();
     for event in trace.events().filter(|it| trace.name(trace.node(*it)) == server) {
@@ -146,7 +155,8 @@ fn server_queue(trace: &Trace, server: &str, leaves: &str) -> VecDeque<EventId> 
     queue
 }
 
-/// `closes` are the words with which a client stops waiting for a request.
+/// Asserts that the instrument shows the requests in `queue`, and returns the instrument. `closes` lists the
+/// labels of the events at which a client stops waiting for a request.
 fn check_server(model: &Model, queue: &[EventId], closes: &[&str]) -> Instrument {
     let trace = model.trace();
     let class = |&send: &EventId| {
@@ -237,7 +247,7 @@ fn a_pool_shows_the_open_work_of_each_backend_and_keeps_its_limit() {
 #[test]
 fn a_herd_without_jitter_stands_in_full_waves_and_with_it_only_at_its_start() {
     let waves = |model: &Model| written(&shown(model, DESKTOP), "wave");
-    // They leave at 1 s, and after timeouts of 0.5 s with pauses of 0.3, 0.6 and 1.2 s.
+    // The clients send at 1 s, then retry after each 0.5 s timeout with backoffs of 0.3, 0.6 and 1.2 s.
     assert_eq!(waves(&asked("herd", "spread")), ["12"; 4]);
     assert_eq!(waves(&solved("herd", "spread")).iter().filter(|count| *count == "12").count(), 1);
 }
@@ -273,7 +283,7 @@ fn dragging_the_limit_solves_the_goal_and_a_small_drag_does_not() {
 
 #[test]
 fn the_trade_off_needs_a_short_queue_and_a_timeout_that_outlasts_it() {
-    // The last in line waits nearly a second for each place, and one for its own turn.
+    // The last request waits nearly a second for each queue slot, plus one second for its own processing.
     for (limit, seconds, is_solved) in [(18, 8, false), (3, 8, false), (2, 2, false), (2, 4, true)] {
         let mut model = asked("cascade", "trade-off");
         for (dial, value) in [("limit", limit), ("timeout", seconds * 1_000_000_000)] {
@@ -295,7 +305,7 @@ fn an_open_question_gets_no_alarm_and_nothing_of_the_future() {
             .starts_with("2 switches are off. Spare copies clog the link: 2 went ahead")
     );
     assert_eq!(alarms(&asked("frozen/fallacies", "remedy")), [""; 0]);
-    // The same run in the Lab, which has never been beyond this turn.
+    // Compare with the same run in a fresh Lab, which has never simulated past this turn.
     let (question, mut fresh) =
         (asked("448f7403/cascade", "overload"), Model::new(scenes::find("cascade").expect("a scene")));
     fresh.update(Msg::Seek(question.position().turn));
@@ -307,7 +317,7 @@ fn an_open_question_gets_no_alarm_and_nothing_of_the_future() {
     );
 }
 
-/// The first step of a lesson of one's own with this `run` block.
+/// Opens a custom one-step lesson on `scene`, with `lines` appended to the step's `run` block.
 fn own_step(scene: &str, lines: &str) -> Model {
     let text = format!(
         "# Own\n\nscene: {scene}\n\n## Look {{#look}}\n\n```run\nasked at: the end\nuntil: the end\n{lines}\n```\n"
@@ -332,7 +342,8 @@ fn the_line_of_the_capacity_steps_down_while_the_server_is_slow() {
     let (during, after) = (heights(&asked("cascade", "clients")), heights(&solved("cascade", "clients")));
     let [healthy, slow] = during[..] else { panic!("{during:?}") };
     assert!(slow > healthy, "{during:?}");
-    // Each of the two levels is the card's number in one picture, and measured in the other.
+    // Each of the two capacity levels is read from the server's card in one picture and measured in the
+    // other.
     assert_eq!(after, [healthy, slow, healthy]);
 }
 

@@ -1,4 +1,4 @@
-//! The instrument `roles`.
+//! Tests of the `roles` instrument, which shows when each node holds a role and where two holders overlap.
 
 use lightcone::app::instrument::{InstrumentMsg, message};
 use lightcone::app::{Model, Msg, NetworkMsg, Phase};
@@ -11,7 +11,8 @@ use lightcone::sim::EventKind;
 use super::{DESKTOP, PHONE, asked, faults, shown, solved, texts};
 use crate::lessons::pictures::wait;
 
-/// How long both servers were in charge, from their events and not from the notes that the instrument reads.
+/// Returns how long both servers were active at once. This is computed from their events, independently of
+/// the trace notes that the instrument reads.
 fn split_brain(model: &Model) -> Duration {
     let trace = model.trace();
     let first = |node, kind, word| {
@@ -26,7 +27,8 @@ fn split_brain(model: &Model) -> Duration {
     to.since(from)
 }
 
-/// Checks the large figure and the twin, and returns whether there is an overlap.
+/// Asserts that the drawing and its text alternative show the correct split-brain duration. Returns whether a
+/// split brain occurred.
 fn check(model: &Model) -> bool {
     let length = split_brain(model);
     let expected = (length > Duration::ZERO).then_some(length);

@@ -1,4 +1,4 @@
-//! The instrument `rounds` against the rules of the vote, worked out here.
+//! Tests the `rounds` instrument against an independent implementation of the voting rules.
 
 use lightcone::app::Phase;
 use lightcone::app::instrument::message;
@@ -9,13 +9,14 @@ use crate::lessons::pictures::wait;
 
 const NAMES: [&str; 3] = ["Vega", "Lyra", "Orion"];
 const VOTES: [u8; 3] = [0, 1, 1];
-/// Whom each node hears first by the lengths of the links, and after a swap.
+/// For each node, the index of the sender whose message arrives first:
+/// `[with the default link latencies, after swapping the delivery order]`.
 const SENDERS: [[usize; 2]; 3] = [[1, 2], [0, 2], [0, 1]];
 
 #[test]
 fn every_order_of_a_round_is_reached_by_taps_and_shows_what_the_rules_give() {
     let (mut model, mut swapped, mut wins) = (asked("undecided", "adversary"), [0; 6], 0);
-    // In this sequence each tap leads to another of the 64 orders.
+    // The taps follow a Gray code, so they visit each of the 64 delivery orders once.
     for tap in (1..64_u32).map(|nth| nth.trailing_zeros() as usize) {
         let Action::Set(effect, value) = &shown(&model, DESKTOP).targets[tap].action else {
             panic!("no swap")

@@ -1,4 +1,5 @@
-//! `cluster` with `seats`, on a program in which Ann asks two servers and one of them is down.
+//! Tests of the `cluster` instrument's `seats` option, which sets the positions of the nodes. In the test
+//! program, Ann queries two servers, one of which has crashed.
 
 use lightcone::app::{LessonMsg, Model, Msg, NetworkMsg, lesson_file};
 use lightcone::diagram::instruments::Action;
@@ -94,7 +95,7 @@ fn rows_remarks_and_kept_messages_follow_the_run_and_no_node_moves() {
     }
 }
 
-/// How many figures have this class, or are the drawing of this name.
+/// Counts the drawn elements that either have the class `name` or are an illustration called `name`.
 fn count(model: &Model, name: &str) -> usize {
     let figures = shown(model, DESKTOP).drawing.layers.into_iter().flatten();
     figures.filter(|it| it.class == name || (it.class, it.kind) == ("drawing", name)).count()

@@ -1,4 +1,4 @@
-//! The instrument `stamps` against timestamps worked out by hand.
+//! Tests the `stamps` instrument against hard-coded Lamport and vector timestamps.
 
 use super::{DESKTOP, asked, shown, solved};
 

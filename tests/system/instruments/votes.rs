@@ -1,4 +1,5 @@
-//! The instrument `votes`, and a traitor's faces on the lanes.
+//! Tests of the `votes` instrument, and of how the space-time diagram shows the two program instances
+//! ("faces") of a Byzantine node.
 
 use lightcone::app::picture::PictureCache;
 use lightcone::app::{Model, Msg, NetworkMsg, lesson_file};
@@ -109,7 +110,7 @@ fn wrong_settings_and_plans_name_the_way_out() {
         ("set: at 9 s Vega talks with both faces", "act earlier"),
         ("set: Rigel is the traitor", "choose one of Draco"),
         ("set: Vega, Lyra are the traitors", "header has traitors: 1"),
-        // An honest primary tells one story.
+        // An honest primary sends the same proposal to every node.
         ("set: Lyra is the traitor", "never"),
     ] {
         let report = lesson_file::lint("pbft.md", &start.replace(picture, line)).to_string();

@@ -1,4 +1,5 @@
-//! The instrument `waits`.
+//! Tests of the `waits` instrument, which draws each wait for a message as a bar and compares it with the
+//! timeout.
 
 use lightcone::app::instrument::{InstrumentMsg, message};
 use lightcone::app::{Model, Msg};
@@ -15,7 +16,10 @@ fn figure(model: &Model, class: &str) -> Option<String> {
     texts(&shown(model, DESKTOP).drawing, class).into_iter().next().map(|it| it.0)
 }
 
-/// Checks every bar of a fixed timeout. A pong repeats its ping's bytes after the tag, which the instrument does not read.
+/// Checks each ping's bar against the trace for a fixed `timeout`, and returns the number of false alarms.
+///
+/// Pongs are matched to pings by their payload after the tag byte. This is independent of the instrument,
+/// which does not read the payload.
 fn check(model: &Model, timeout: Duration) -> usize {
     let (trace, rows) = (model.trace(), shown(model, DESKTOP).twin.rows);
     let pings = trace.message_ids().filter(|&it| trace.name(trace.sender(it)) == "G" && !trace.is_retry(it));
