@@ -34,7 +34,7 @@ fn after_hiding_lanes() -> impl Iterator<Item = Model> {
 }
 
 #[test]
-fn a_steps_lanes_and_text_last_until_its_run_is_changed() {
+fn lab_keeps_the_lesson_step_view_until_the_run_is_modified() {
     let mut checked = 0;
     for mut model in after_hiding_lanes() {
         let (id, of_step) = (model.scene().id, model.view.lanes.clone());
@@ -52,7 +52,7 @@ fn a_steps_lanes_and_text_last_until_its_run_is_changed() {
 }
 
 #[test]
-fn the_shops_order_is_framed_lit_and_explained_until_the_run_goes_on() {
+fn shop_order_is_highlighted_and_explained_until_the_run_advances() {
     let mut play = Playground::new(Dares::restore(""), true);
     play.update(PlayMsg::Flip(Flip::Fault(0, true)));
     (0..300).for_each(|_| play.update(PlayMsg::Tick(Duration::millis(100))));
@@ -77,7 +77,7 @@ fn the_shops_order_is_framed_lit_and_explained_until_the_run_goes_on() {
 }
 
 #[test]
-fn a_lessons_program_keeps_its_icons_on_the_lanes_and_in_free_play() {
+fn lesson_program_keeps_its_icons_in_the_diagram_and_in_free_play() {
     let staged = crate::course::lesson("paxos");
     let mut model = crate::course::opening(&staged);
     let step = staged.ids.nearest("mend-acceptor");
@@ -115,7 +115,7 @@ fn play(model: &mut Model, mut look: impl FnMut(&Model)) -> u32 {
 }
 
 #[test]
-fn the_menu_has_each_scene_and_lesson_once_and_each_opens_playing() {
+fn menu_lists_each_scene_and_lesson_once_and_starts_playback() {
     let groups = menu::groups(&Model::new(scenes::OPENING));
     let ids: Vec<&str> = groups.iter().flat_map(|(_, entries)| entries).map(|(id, _)| id.as_str()).collect();
     let mut all: BTreeSet<_> =
@@ -145,7 +145,7 @@ fn a_legacy_scene_is_in_the_menu_while_it_is_on_screen() {
 }
 
 #[test]
-fn playback_and_forecast_agree_with_the_plain_run() {
+fn playback_and_forecast_match_a_direct_engine_run() {
     for scene in scenes::ALL {
         let (mut model, mut plain) = (chosen(scene.id, false), RunSpec::of(scene).start());
         if model.scene().id != scene.id {
@@ -171,7 +171,7 @@ fn playback_and_forecast_agree_with_the_plain_run() {
 }
 
 #[test]
-fn the_caption_tells_the_harm_from_the_second_burn_on() {
+fn caption_reports_the_failure_after_the_duplicate_burn() {
     let mut seen = BTreeSet::new();
     play(&mut chosen("thruster", false), |model| {
         let burns = model.trace().events().filter(|event| model.trace().label(*event) == "burned 1").count();
@@ -182,7 +182,7 @@ fn the_caption_tells_the_harm_from_the_second_burn_on() {
 }
 
 #[test]
-fn each_broken_promise_is_told_and_leads_to_the_turn_that_broke_it() {
+fn violated_claims_are_reported_and_link_to_the_violating_turn() {
     let mut checked = 0;
     for scene in scenes::ALL {
         let mut model = chosen(scene.id, true);
@@ -209,7 +209,7 @@ fn each_broken_promise_is_told_and_leads_to_the_turn_that_broke_it() {
 }
 
 #[test]
-fn the_caption_follows_the_switches() {
+fn caption_updates_when_faults_are_toggled() {
     let mut model = chosen("switches", true);
     for (fault, says) in [("reliable", "Ann is left waiting."), ("latency", "Ann's goods come late.")] {
         assert_eq!(screen::caption(&model).text, "The run ends with every claim kept.");
@@ -220,7 +220,7 @@ fn the_caption_follows_the_switches() {
 }
 
 #[test]
-fn no_scene_opens_with_its_events_in_one_column() {
+fn first_events_of_every_scene_are_spread_along_the_time_axis() {
     let groups = menu::groups(&Model::new(scenes::OPENING));
     let mut crowded = Vec::new();
     for (id, _) in groups.iter().flat_map(|(_, entries)| entries) {
@@ -247,7 +247,7 @@ fn no_scene_opens_with_its_events_in_one_column() {
 }
 
 #[test]
-fn the_picture_tells_vector_stamps_from_a_programs_own_vectors_where_they_differ() {
+fn diagram_notes_when_vector_timestamps_differ_from_program_vectors() {
     for (id, clock, differs) in [
         ("clock-sync", "vector", true),
         ("clock-sync", "lamport", false),
@@ -278,7 +278,7 @@ fn switch_off(model: &mut Model, fault: &str) -> String {
 }
 
 #[test]
-fn undo_takes_back_each_kind_of_change_and_stays_at_the_instant() {
+fn undo_reverts_each_kind_of_change_and_preserves_the_time() {
     let changes: [fn(&mut Model); 4] = [
         |model| _ = switch_off(model, "reliable"),
         |model| (1..4).for_each(|n| model.update(Msg::Dial("reliable.loss".to_owned(), n * 1_000))),
@@ -307,7 +307,7 @@ fn undo_takes_back_each_kind_of_change_and_stays_at_the_instant() {
 }
 
 #[test]
-fn a_flip_tells_its_messages_and_claims_or_that_it_did_nothing() {
+fn enabling_a_fault_reports_its_effect_on_messages_and_claims() {
     for (id, fault, says) in [
         ("clock-sync", "secure", "delayed. Now broken: "),
         ("constellation", "administrator", "Orion's clock 18 s ahead. That hides the failure"),
@@ -324,7 +324,7 @@ fn a_flip_tells_its_messages_and_claims_or_that_it_did_nothing() {
 }
 
 #[test]
-fn the_long_run_shows_one_round_with_slanted_arrows_and_one_kind_of_vector() {
+fn long_clock_sync_run_shows_one_uncluttered_round_at_a_time() {
     let (mut model, mut cache) = (chosen("clock-sync", true), PictureCache::default());
     clock::choose(&mut model, "vector".to_owned());
     for turn in [5, 8, 14, 200, 780] {
@@ -346,7 +346,7 @@ fn the_long_run_shows_one_round_with_slanted_arrows_and_one_kind_of_vector() {
 }
 
 #[test]
-fn a_lessons_program_is_told_in_the_lessons_terms_and_gets_the_chosen_stamps() {
+fn lesson_program_uses_the_lesson_wording_and_the_selected_clock() {
     let mut model = chosen("constellation", true);
     assert_eq!(
         (menu::title(&model), clock::choices(&model).chosen.as_str()),
@@ -365,14 +365,14 @@ fn a_lessons_program_is_told_in_the_lessons_terms_and_gets_the_chosen_stamps() {
 }
 
 #[test]
-fn a_forgery_is_not_called_a_replay() {
+fn forged_message_is_not_labelled_as_a_replay() {
     let mut model = chosen("logical-clocks", true);
     switch_off(&mut model, "secure");
     assert_eq!(model.broken().iter().find(|it| it.fault == Some("secure")).expect("a mark").says, "forged");
 }
 
 #[test]
-fn the_map_gives_a_card_to_the_satellite_that_the_caption_names() {
+fn map_shows_a_card_for_the_satellite_named_in_the_caption() {
     let mut model = chosen("telemetry", true);
     play(&mut model, |_| {});
     assert!(screen::caption(&model).text.contains("Vega"));

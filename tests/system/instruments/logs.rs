@@ -196,7 +196,7 @@ fn check_all_turns(model: &mut Model, name: &str) -> (usize, usize) {
 }
 
 #[test]
-fn every_turn_of_a_lesson_s_run_shows_the_servers_state() {
+fn logs_match_the_server_state_at_every_turn_of_the_lessons() {
     let (mut steps, mut overwritten) = (0, 0);
     let present = crate::lessons::staged_lessons().map(|(topic, lesson)| (topic.id, lesson));
     // Teachers keep copies of these released lessons, which show elections with the `logs` instrument.
@@ -214,7 +214,7 @@ fn every_turn_of_a_lesson_s_run_shows_the_servers_state() {
 }
 
 #[test]
-fn every_turn_of_a_random_run_shows_the_servers_state() {
+fn logs_match_the_server_state_at_every_turn_of_random_runs() {
     let mut seen = (0, 0);
     for seed in 1..=2_u64 {
         let (mut model, mut bits) = (free_logs(true), seed);
@@ -238,7 +238,7 @@ fn every_turn_of_a_random_run_shows_the_servers_state() {
 }
 
 #[test]
-fn the_cluster_opens_running_and_its_large_controls_act_on_the_leader() {
+fn cluster_starts_playing_and_its_buttons_act_on_the_leader() {
     assert!(free_logs(false).is_moving());
     let mut model = free_logs(true);
     let state = |model: &Model| shown(model, DESKTOP).twin.rows[0][..5].join("; ");
@@ -266,7 +266,7 @@ fn the_cluster_opens_running_and_its_large_controls_act_on_the_leader() {
 }
 
 #[test]
-fn the_word_before_the_first_index_is_index_in_columns_of_any_width() {
+fn index_heading_precedes_the_first_column_at_any_width() {
     for model in [asked("raft-votes", "longest"), asked("raft-votes", "figure-7")] {
         for size in [DESKTOP, PHONE] {
             let all = texts(&shown(&model, size).drawing, "log-heading");
@@ -292,7 +292,7 @@ fn the_overwrite_of_a_committed_entry_is_red() {
 }
 
 #[test]
-fn replies_to_a_crashed_leader_neither_hang_in_the_air_nor_slow_the_run() {
+fn replies_to_a_crashed_leader_disappear_and_do_not_slow_playback() {
     let mut model = free_logs(false);
     press(&mut model, "Write");
     wait_for(&mut model, 30);
@@ -307,7 +307,7 @@ fn replies_to_a_crashed_leader_neither_hang_in_the_air_nor_slow_the_run() {
 }
 
 #[test]
-fn a_request_rests_at_its_receiver_and_a_reply_at_its_sender() {
+fn requests_are_drawn_in_the_receiver_row_and_replies_in_the_sender_row() {
     for (model, message, node) in [
         (asked("raft-commit", "majority"), "from Vega to Orion", "Orion"),
         (asked("raft-votes", "figure-7"), "from Vega to Pavo", "Pavo"),
@@ -332,7 +332,7 @@ fn a_long_log_shows_its_tail() {
 }
 
 #[test]
-fn pointing_at_an_entry_in_flight_stops_time_and_shows_its_fields() {
+fn hovering_over_an_entry_in_flight_pauses_playback_and_shows_its_fields() {
     let mut model = free_logs(false);
     press(&mut model, "Write");
     let instrument = shown(&model, DESKTOP);
@@ -355,7 +355,7 @@ fn pointing_at_an_entry_in_flight_stops_time_and_shows_its_fields() {
 }
 
 #[test]
-fn a_program_s_list_is_a_log_and_a_crash_keeps_its_disk() {
+fn program_list_field_is_shown_as_a_log_and_survives_a_crash() {
     let mut model = solved("zab", "discard");
     let vega = |model: &Model| shown(model, DESKTOP).twin.rows[0].join("; ");
     let committed = |model: &Model| boxes(&shown(model, DESKTOP), NodeId(0), "log-committed");
@@ -367,7 +367,7 @@ fn a_program_s_list_is_a_log_and_a_crash_keeps_its_disk() {
 }
 
 #[test]
-fn wrong_settings_name_the_way_out() {
+fn errors_for_invalid_settings_suggest_a_fix() {
     for (picture, way_out) in [
         ("logs entries", "name one of: term, log"),
         ("logs log; committed = done", "no row or field \"done\""),
@@ -382,7 +382,7 @@ fn wrong_settings_name_the_way_out() {
 }
 
 #[test]
-fn a_new_leader_s_card_keeps_its_votes_apart_from_its_copies() {
+fn new_leader_card_counts_votes_and_replicas_separately() {
     let model = solved("448f7403/raft-partial", "check-quorum");
     let cards = model.engine().cards(model.shown_now());
     let leads = |node| model.engine().program::<Server>(node).is_some_and(|it| it.role() == Role::Leader);

@@ -16,7 +16,7 @@ fn count(model: &Model, class: &str) -> usize {
 }
 
 #[test]
-fn every_station_is_named_and_on_a_phone_only_the_marked_nodes() {
+fn map_labels_all_stations_on_desktop_and_only_marked_nodes_on_phones() {
     let model = asked("telemetry", "mss-23");
     assert_eq!(faults(&model), [""; 0]);
     assert_eq!(words(&model, DESKTOP, "map-legend"), ["48 satellites, 12 ground stations"]);
@@ -26,7 +26,7 @@ fn every_station_is_named_and_on_a_phone_only_the_marked_nodes() {
 }
 
 #[test]
-fn each_cause_leaves_the_same_record_and_is_drawn_only_with_the_answer() {
+fn all_causes_show_the_same_silence_and_are_revealed_only_after_answering() {
     let record = words(&asked("telemetry", "mss-23"), DESKTOP, "map-silence");
     assert_eq!(record, ["48 s of silence", "03:47:01", "03:47:49"]);
     for (answer, state) in ["crashed", "paused", "running"].into_iter().enumerate() {
@@ -42,7 +42,7 @@ fn each_cause_leaves_the_same_record_and_is_drawn_only_with_the_answer() {
 }
 
 #[test]
-fn the_lessons_time_of_day_is_the_scenes() {
+fn lesson_start_time_matches_the_scene_epoch() {
     let model = asked("telemetry", "mss-23");
     let epoch = model.scene().epoch.expect("a time of day");
     let time = format!("{:02}:{:02}:{:02}", epoch / 3_600, epoch / 60 % 60, epoch % 60);
@@ -50,7 +50,7 @@ fn the_lessons_time_of_day_is_the_scenes() {
 }
 
 #[test]
-fn a_locator_names_its_place_and_the_nodes_above_it() {
+fn locator_map_labels_the_region_and_the_satellites_above_it() {
     let mut model = asked("antarctica", "pass-window");
     model.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Go(0))));
     for size in [DESKTOP, PHONE] {
@@ -60,7 +60,7 @@ fn a_locator_names_its_place_and_the_nodes_above_it() {
 }
 
 #[test]
-fn a_partition_is_one_wall_and_the_pass_window_closes() {
+fn partition_is_drawn_once_and_the_pass_window_closes() {
     let (open, closed) = (asked("antarctica", "pass-window"), solved("antarctica", "pass-window"));
     assert_eq!(count(&open, "partition"), 1);
     assert_eq!(words(&open, DESKTOP, "cluster-window"), ["Pass window", "9.8 s left"]);

@@ -124,7 +124,7 @@ fn check_link(model: &Model, from: &str, to: &str) -> usize {
 }
 
 #[test]
-fn a_link_shows_what_its_fates_say_at_every_turn() {
+fn link_queue_matches_the_trace_at_every_turn() {
     let mut step = solved("frozen/fallacies", "break-again");
     assert!(going_back(&mut step, 1, |model| check_link(model, "shop", "Ann")) > 0);
     for seed in 0..6_u64 {
@@ -192,7 +192,7 @@ fn check_single_server(model: &Model) -> usize {
 }
 
 #[test]
-fn a_server_shows_what_its_events_say_at_every_turn() {
+fn server_queue_matches_its_events_at_every_turn() {
     assert!(going_back(&mut asked("cascade", "limit"), 1, check_single_server) > 0);
     for seed in 0..5 {
         let mut model = lab("queue-limit", seed, &[("queue-limit.limit", 1 + (seed as i64 * 19) / 4)], &[]);
@@ -202,7 +202,7 @@ fn a_server_shows_what_its_events_say_at_every_turn() {
 }
 
 #[test]
-fn the_front_s_queue_tells_apart_equal_numbers_of_three_crowds_under_every_remedy() {
+fn proxy_queue_distinguishes_clients_with_equal_request_numbers_under_every_mitigation() {
     let check = |model: &Model| {
         let queue = Vec::from(server_queue(model.trace(), "F", "work"));
         let instrument = check_server(model, &queue, &["served", "gave up"]);
@@ -217,7 +217,7 @@ fn the_front_s_queue_tells_apart_equal_numbers_of_three_crowds_under_every_remed
 }
 
 #[test]
-fn a_pool_shows_the_open_work_of_each_backend_and_keeps_its_limit() {
+fn pool_shows_pending_work_per_backend_within_its_limit() {
     for share in [2, 9] {
         let mut model = asked("cascade", "bulkhead");
         model.update(Msg::Dial("cascade.share".to_owned(), share));
@@ -245,7 +245,7 @@ fn a_pool_shows_the_open_work_of_each_backend_and_keeps_its_limit() {
 }
 
 #[test]
-fn a_herd_without_jitter_stands_in_full_waves_and_with_it_only_at_its_start() {
+fn retries_arrive_in_synchronised_waves_only_without_jitter() {
     let waves = |model: &Model| written(&shown(model, DESKTOP), "wave");
     // The clients send at 1 s, then retry after each 0.5 s timeout with backoffs of 0.3, 0.6 and 1.2 s.
     assert_eq!(waves(&asked("herd", "spread")), ["12"; 4]);
@@ -265,7 +265,7 @@ fn an_inbox_is_drawn_with_its_senders_deadlines() {
 }
 
 #[test]
-fn dragging_the_limit_solves_the_goal_and_a_small_drag_does_not() {
+fn goal_is_reached_only_by_dragging_the_queue_limit_far_enough() {
     for size in [DESKTOP, PHONE] {
         let mut model = asked("cascade", "limit");
         assert!(screen::caption(&model).text.starts_with("The server works flat out"));
@@ -282,7 +282,7 @@ fn dragging_the_limit_solves_the_goal_and_a_small_drag_does_not() {
 }
 
 #[test]
-fn the_trade_off_needs_a_short_queue_and_a_timeout_that_outlasts_it() {
+fn trade_off_goal_needs_a_short_queue_and_a_long_enough_timeout() {
     // The last request waits nearly a second for each queue slot, plus one second for its own processing.
     for (limit, seconds, is_solved) in [(18, 8, false), (3, 8, false), (2, 2, false), (2, 4, true)] {
         let mut model = asked("cascade", "trade-off");
@@ -295,7 +295,7 @@ fn the_trade_off_needs_a_short_queue_and_a_timeout_that_outlasts_it() {
 }
 
 #[test]
-fn an_open_question_gets_no_alarm_and_nothing_of_the_future() {
+fn open_question_hides_callouts_and_future_queue_items() {
     let alarms = |model: &Model| written(&shown(model, DESKTOP), "callout");
     let clogged = solved("frozen/fallacies", "break-again");
     assert_eq!(alarms(&clogged), ["Ann is waiting for this one"]);
@@ -332,7 +332,7 @@ fn own_step(scene: &str, lines: &str) -> Model {
 }
 
 #[test]
-fn the_line_of_the_capacity_steps_down_while_the_server_is_slow() {
+fn capacity_line_drops_while_the_server_is_slow() {
     let heights = |model: &Model| {
         let figures = shown(model, DESKTOP).drawing.layers.into_iter().flatten();
         let line = figures.filter(|it| it.class == "queue-capacity").flat_map(|it| it.shapes).next();
@@ -348,7 +348,7 @@ fn the_line_of_the_capacity_steps_down_while_the_server_is_slow() {
 }
 
 #[test]
-fn the_lab_offers_the_loaded_link_once_bandwidth_is_limited() {
+fn lab_offers_the_link_queue_once_bandwidth_is_limited() {
     assert!(lab("thruster", 1, &[], &[]).instrument().is_none());
     let model = lab("thruster", 1, &[("bandwidth.capacity", 100)], &["bandwidth"]);
     assert_eq!(faults(&model), [""; 0]);
@@ -356,7 +356,7 @@ fn the_lab_offers_the_loaded_link_once_bandwidth_is_limited() {
 }
 
 #[test]
-fn wrong_settings_name_the_way_out() {
+fn errors_for_invalid_settings_suggest_a_fix() {
     for (picture, way_out) in [
         ("queue line", "no card has a queue"),
         ("queue line; at = F", "it has pool, queue"),
@@ -377,7 +377,7 @@ fn wrong_settings_name_the_way_out() {
 }
 
 #[test]
-fn the_released_charts_of_these_scenes_still_draw() {
+fn charts_from_earlier_releases_still_render() {
     let charts = [
         ("cascade", "backlog"),
         ("cascade", "served"),

@@ -44,7 +44,7 @@ fn check(model: &Model) -> bool {
 }
 
 #[test]
-fn the_overlap_lasts_from_the_second_takeover_to_the_first_power_cut_also_after_going_back() {
+fn overlap_spans_second_takeover_to_first_power_off_even_after_rewinding() {
     assert!(check(&solved("frozen/real-causes", "arrival")) && check(&solved("frozen/real-causes", "obey")));
     for seed in 0..6 {
         let mut model = Model::new(scenes::find("real-causes").expect("a scene"));
@@ -87,7 +87,7 @@ fn dragging_the_pause_shorter_than_the_lease_ends_the_overlap() {
 }
 
 #[test]
-fn an_open_question_gets_no_overlap_and_no_handle() {
+fn open_question_hides_the_overlap_and_handles() {
     let instrument = shown(&asked("deposed", "drift"), DESKTOP);
     assert!(instrument.drawing.layers.iter().flatten().all(|it| !["overlap", "length"].contains(&it.class)));
     assert!(instrument.handles.is_empty() && instrument.twin.rows.iter().all(|row| row[0] != "two at once"));
@@ -102,7 +102,7 @@ fn has(model: &Model, class: &str) -> bool {
 }
 
 #[test]
-fn only_two_lost_heartbeats_in_a_row_break_the_file() {
+fn file_is_corrupted_only_by_two_consecutive_lost_heartbeats() {
     let mut model = asked("real-causes", "wreck-the-file");
     for (nth, is_wrecked) in [(1, false), (3, false), (2, true), (2, false)] {
         let mut hearts = shown(&model, PHONE).targets.into_iter().filter_map(|target| match target.action {
@@ -116,7 +116,7 @@ fn only_two_lost_heartbeats_in_a_row_break_the_file() {
 }
 
 #[test]
-fn a_confirmed_takeover_keeps_the_file_however_late_the_command() {
+fn confirmed_takeover_protects_the_file_despite_a_delayed_command() {
     for seconds in 1..8 {
         for (step, is_wrecked) in [("slow-shot", true), ("confirm", false)] {
             let mut model = solved("real-causes", step);
@@ -129,7 +129,7 @@ fn a_confirmed_takeover_keeps_the_file_however_late_the_command() {
 }
 
 #[test]
-fn the_fence_dragged_to_the_read_refuses_the_old_write_and_a_retry_adds_it() {
+fn fencing_at_the_read_rejects_the_stale_write_and_a_retry_succeeds() {
     let mut model = asked("ghost", "raise-the-fence");
     assert_eq!(words(&model, "value"), ["0", "1", "2"]);
     assert!(!has(&model, "bounce"));
@@ -145,7 +145,7 @@ fn the_fence_dragged_to_the_read_refuses_the_old_write_and_a_retry_adds_it() {
 }
 
 #[test]
-fn a_read_of_one_replica_is_stale_and_one_of_all_three_gets_no_answer() {
+fn reading_one_replica_is_stale_and_reading_all_three_blocks() {
     let mut model = asked("2acc4a78/two-questions", "ask-enough");
     for (choice, call) in [(2, "waits…"), (0, "reads 0"), (1, "reads 1")] {
         model.update(Msg::Dial("two-questions.reads".to_owned(), choice));
@@ -156,7 +156,7 @@ fn a_read_of_one_replica_is_stale_and_one_of_all_three_gets_no_answer() {
 }
 
 #[test]
-fn only_a_probe_of_the_worker_burns_the_fuse_down() {
+fn timeout_expires_only_when_the_worker_itself_is_probed() {
     let mut model = asked("heartbeats", "notice");
     for probe in [1, 0, 2] {
         model.update(Msg::Dial("heartbeats.probe".to_owned(), probe));
@@ -169,7 +169,7 @@ fn only_a_probe_of_the_worker_burns_the_fuse_down() {
 }
 
 #[test]
-fn with_transactions_no_delay_lets_both_guards_leave() {
+fn transactions_keep_one_guard_on_duty_for_any_delay() {
     for (store, seconds) in (0..3).flat_map(|store| (1..5).map(move |seconds| (store, seconds))) {
         let mut model = asked("vendor", "both-leave");
         model.update(Msg::Dial("guards.store".to_owned(), store));

@@ -71,7 +71,7 @@ fn has(model: &Model, text: &str) -> bool {
 }
 
 #[test]
-fn rows_remarks_and_kept_messages_follow_the_run_and_no_node_moves() {
+fn node_state_notes_and_retained_messages_update_without_moving_nodes() {
     for seats in ["Ann, Vega, Lyra", "Ann; seats = Vega, Lyra", "Lyra; seats = Ann; seats = Vega"] {
         let mut model =
             asked(&format!("cluster heard, was_asked; seats = {seats}; says = knows; keeps = Reply"));
@@ -102,7 +102,7 @@ fn count(model: &Model, name: &str) -> usize {
 }
 
 #[test]
-fn carts_drawn_messages_and_the_dawn_follow_the_run() {
+fn cart_message_and_dawn_illustrations_update_with_the_run() {
     let mut model = asked(
         "cluster; seats = Ann; seats = Vega; cart = heard; draws heard = gift; draws Reply = army; dawn = knows",
     );
@@ -114,7 +114,7 @@ fn carts_drawn_messages_and_the_dawn_follow_the_run() {
 }
 
 #[test]
-fn a_kept_call_is_crossed_out_unless_it_was_answered() {
+fn retained_request_is_crossed_out_unless_it_was_answered() {
     let crossed = |step| {
         let figures = shown(&super::solved("addresses", step), DESKTOP).drawing.layers.into_iter().flatten();
         let chips = figures.filter(|it| matches!(it.hit, Some(Hit::Message(..))));
@@ -126,14 +126,14 @@ fn a_kept_call_is_crossed_out_unless_it_was_answered() {
 }
 
 #[test]
-fn looks_and_tiles_follow_the_rows() {
+fn illustrations_and_tiles_reflect_the_node_state() {
     let counts = |model: &Model| ["camp", "taken-fort", "crown", "captured"].map(|name| count(model, name));
     assert_eq!(counts(&super::asked("two-generals", "best-odds")), [2, 0, 0, 12]);
     assert_eq!(counts(&super::solved("two-generals", "best-odds")), [0, 1, 7, 12]);
 }
 
 #[test]
-fn the_lines_of_a_listing_begin_at_one_place_whatever_their_state() {
+fn code_lines_stay_left_aligned_in_every_state() {
     let starts = [super::asked, super::solved].map(|open| {
         let all = texts(&shown(&open("code-reading", "power-cut"), PHONE).drawing, "cluster-code");
         Vec::from_iter(all.iter().filter(|(text, _)| text.ends_with(')')).map(|(_, area)| area.x))
@@ -142,7 +142,7 @@ fn the_lines_of_a_listing_begin_at_one_place_whatever_their_state() {
 }
 
 #[test]
-fn through_the_eyes_of_a_node_the_others_are_unknown_until_the_answer() {
+fn node_viewpoint_hides_other_nodes_until_the_question_is_answered() {
     let mut model = asked("cluster was_asked; seats = Ann; seats = Vega, Lyra; eyes asked = Ann");
     assert_eq!(written(&model), ["?", "Vega", "?", "Lyra", "Ann"]);
     solve(&mut model);
@@ -150,7 +150,7 @@ fn through_the_eyes_of_a_node_the_others_are_unknown_until_the_answer() {
 }
 
 #[test]
-fn a_wrong_loss_plays_to_its_end_and_a_tap_on_the_lost_message_takes_it_back() {
+fn dropping_the_wrong_message_plays_on_and_a_second_tap_undoes_it() {
     let mut model = super::asked("chain", "lose-seven");
     let (start, tap) = (model.shown_now(), |model: &mut Model| {
         let targets = shown(model, DESKTOP).targets;
@@ -166,7 +166,7 @@ fn a_wrong_loss_plays_to_its_end_and_a_tap_on_the_lost_message_takes_it_back() {
 }
 
 #[test]
-fn the_linter_names_a_wrong_seat_icon_or_row() {
+fn linter_reports_invalid_seats_icons_and_rows() {
     for (picture, mistake) in [
         ("cluster", "add `seats`"),
         ("cluster; seats = Ann, Bob", "Bob"),

@@ -3,7 +3,7 @@
 use super::{DESKTOP, asked, shown, solved};
 
 #[test]
-fn the_result_appears_only_with_the_answer() {
+fn timestamp_result_is_hidden_until_the_question_is_answered() {
     for (step, open, answered) in [
         (
             "count",

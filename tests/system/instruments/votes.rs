@@ -22,7 +22,7 @@ fn masks(drawing: &Drawing) -> Vec<&str> {
 }
 
 #[test]
-fn a_row_has_each_senders_vote_and_counts_those_that_match() {
+fn row_lists_each_vote_and_counts_the_matching_ones() {
     assert_eq!(
         rows(&solved("d223fa9d/pbft", "quorum"))[..2],
         [
@@ -33,7 +33,7 @@ fn a_row_has_each_senders_vote_and_counts_those_that_match() {
 }
 
 #[test]
-fn a_tap_loses_a_vote_and_a_second_one_brings_it_back() {
+fn tap_drops_a_vote_and_a_second_tap_restores_it() {
     let mut model = asked("pbft", "both-decided");
     let tap = |model: &mut Model| {
         let targets = shown(model, PHONE).targets;
@@ -50,7 +50,7 @@ fn a_tap_loses_a_vote_and_a_second_one_brings_it_back() {
 }
 
 #[test]
-fn each_decision_is_drawn_with_its_view_and_a_question_marks_its_nodes_own_row() {
+fn decisions_show_their_view_and_the_question_marks_the_right_row() {
     let words = |model: &Model, class| {
         Vec::from_iter(texts(&shown(model, DESKTOP).drawing, class).into_iter().map(|it| it.0)).join(" ")
     };
@@ -62,7 +62,7 @@ fn each_decision_is_drawn_with_its_view_and_a_question_marks_its_nodes_own_row()
 }
 
 #[test]
-fn no_value_or_name_is_cut_on_a_phone() {
+fn values_and_names_are_not_truncated_on_a_phone() {
     for step in ["majority", "quorum", "view-change", "both-decided", "commit", "check-proof"] {
         for model in [asked("pbft", step), solved("pbft", step)] {
             let all = texts(&shown(&model, PHONE).drawing, "");
@@ -72,7 +72,7 @@ fn no_value_or_name_is_cut_on_a_phone() {
 }
 
 #[test]
-fn in_a_low_picture_the_tallies_and_the_proof_stay_whole() {
+fn tallies_and_proof_remain_complete_at_a_small_height() {
     for model in [asked("pbft", "check-proof"), solved("pbft", "check-proof")] {
         let drawing = shown(&model, (378.0, 268.0)).drawing;
         let says = |wanted: &str| texts(&drawing, "").iter().any(|(text, _)| text == wanted);
@@ -82,7 +82,7 @@ fn in_a_low_picture_the_tallies_and_the_proof_stay_whole() {
 }
 
 #[test]
-fn the_lanes_show_both_faces_but_not_through_a_nodes_eyes() {
+fn diagram_shows_both_traitor_instances_except_from_a_node_viewpoint() {
     for (size, is_vertical) in [(DESKTOP, false), (PHONE, true)] {
         let stage =
             |model: &Model| PictureCache::default().stage(model, &model.lesson_view(size, is_vertical), 0.0);
@@ -98,7 +98,7 @@ fn the_lanes_show_both_faces_but_not_through_a_nodes_eyes() {
 }
 
 #[test]
-fn wrong_settings_and_plans_name_the_way_out() {
+fn errors_for_invalid_settings_and_fault_plans_suggest_a_fix() {
     let lesson = std::fs::read_to_string("www/lessons/pbft.md").expect("the lesson");
     let start = &lesson[..lesson.find("## Orion joins").expect("the third step")];
     let picture = "picture: votes Prepare; quorum = quorum; result = decided";

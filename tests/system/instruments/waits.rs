@@ -57,7 +57,7 @@ fn lab(seed: u64, dial: &str, value: i64) -> Model {
 }
 
 #[test]
-fn each_bar_is_a_round_trip_and_a_late_answer_a_false_alarm_also_after_going_back() {
+fn bars_show_round_trips_and_false_alarms_even_after_rewinding() {
     let mut alarms = 0;
     for seed in 0..8 {
         let timeout = Duration::millis(100 + 170 * seed);
@@ -72,7 +72,7 @@ fn each_bar_is_a_round_trip_and_a_late_answer_a_false_alarm_also_after_going_bac
 }
 
 #[test]
-fn every_suspicion_of_a_heartbeat_detector_is_where_a_bar_meets_its_curve() {
+fn heartbeat_suspicions_occur_where_a_bar_reaches_the_timeout_curve() {
     for (seed, detector) in [(1, 4), (2, 4), (3, 4)] {
         let model = lab(seed, "timeouts.detector", detector);
         let (trace, rows) = (model.trace(), shown(&model, DESKTOP).twin.rows);
@@ -92,7 +92,7 @@ fn every_suspicion_of_a_heartbeat_detector_is_where_a_bar_meets_its_curve() {
 }
 
 #[test]
-fn the_time_to_notice_is_that_of_the_run() {
+fn displayed_detection_time_matches_the_trace() {
     for step in ["tune", "faster", "contest"] {
         let model = solved("frozen/timeouts", step);
         let trace = model.trace();
@@ -115,7 +115,7 @@ fn dragging_the_timeout_down_raises_false_alarms() {
 }
 
 #[test]
-fn an_open_question_gets_no_count_no_alarm_and_no_handle() {
+fn open_question_hides_false_alarms_and_handles() {
     for step in ["slowdown", "adaptive", "late-answers", "gaps"] {
         let model = asked("timeouts", step);
         let instrument = shown(&model, DESKTOP);
