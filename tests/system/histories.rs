@@ -1,4 +1,5 @@
-//! Histories that clients of real stores left, and the verdicts that are known of them: see `README.md` beside this file.
+//! Checks histories recorded from real data stores against their known verdicts. See
+//! `tests/histories/README.md`.
 
 mod work;
 
@@ -7,7 +8,7 @@ use std::path::{Path, PathBuf};
 use lightcone::analysis::history::{History, Level};
 use lightcone::formats::{Options, import};
 
-/// Those of `etcd/` that are linearizable.
+/// The file numbers of the etcd histories that are linearizable.
 const RIGHT: [u32; 16] = [2, 5, 7, 25, 31, 38, 49, 53, 56, 67, 76, 80, 92, 98, 100, 101];
 
 fn files(folder: &str) -> Vec<PathBuf> {
@@ -50,7 +51,8 @@ fn key_value_stores_are_judged_as_their_names_say() {
     }
 }
 
-/// Calls with their answers, one after the other.
+/// Builds a history of sequential operations, each given as the EDN fields `call` or `call -> response`. The
+/// prefix `info` marks an unknown outcome.
 fn told(steps: &[&str]) -> History {
     let both = |(process, step): (usize, &&str)| {
         let (kind, step) = step.strip_prefix("info ").map_or(("ok", *step), |step| ("info", step));
@@ -106,7 +108,7 @@ fn keys_in_values_are_told_from_lists_in_a_register() {
 fn steps_are_in_the_order_that_they_state() {
     let step = |process, step: &str, at| format!("{{:process {process} :type {step} :{at}}}\n");
     for at in ["index", "time"] {
-        // Two clients, one behind the other, and the file of the second first.
+        // Two clients run one after the other, but the second client's entries come first in the file.
         let log = step(1, ":invoke :f :read :value nil", format!("{at} 3"))
             + &step(1, ":ok :f :read :value nil", format!("{at} 4"))
             + &step(0, ":invoke :f :write :value 1", format!("{at} 1"))
@@ -128,6 +130,6 @@ fn transactions_may_be_told_by_their_answers_alone() {
         let found = import(log.as_bytes(), &Options::default()).expect("a history");
         History::of(&found.executions[0].trace).judge(Level::Serializable)
     };
-    // The first saw what the second wrote, and its own element cannot stand before that of the second.
+    // The first transaction read the second one's write, so its own element must come after the second one's.
     assert!(judged("[1 2]").is_broken() && judged("[2 1]").is_kept());
 }

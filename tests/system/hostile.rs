@@ -1,11 +1,11 @@
-//! Acts that a stranger's link may hold, and that are refused. Random ones are tried in `tests/sweeps/hostile.rs`.
+//! Checks that invalid acts from an untrusted link are rejected. `tests/sweeps/hostile.rs` tries random ones.
 
 use lightcone::app::Model;
 use lightcone::base::{Duration, NodeId, TrueTime};
 use lightcone::scenes::sandbox;
 use lightcone::sim::{Act, Disruption, MessageRef, Planned};
 
-/// The longest time that a plan may name: 50 days.
+/// The maximum time allowed in a planned fault, in nanoseconds (50 days).
 const MOST: u64 = 50 * 24 * 60 * 60 * 1_000_000_000;
 
 #[test]

@@ -1,4 +1,4 @@
-//! Logs from elsewhere: every format, every kind of error, and what a stranger may drop on the page.
+//! Tests the import of external logs: every format, every kind of error, and malformed or untrusted files.
 
 mod besides;
 mod causes;
@@ -29,12 +29,12 @@ mod worker;
 use lightcone::formats::report::Report;
 use lightcone::formats::{Execution, Import, Options, import};
 
-/// Reads a log that must be readable.
+/// Imports a log with default options, and panics if it is rejected.
 fn read(log: &str) -> Import {
     import(log.as_bytes(), &Options::default()).unwrap_or_else(|bad| panic!("{bad}\n{log}"))
 }
 
-/// Reads a log with one execution.
+/// Imports a log, asserts that it contains exactly one execution, and returns that execution.
 fn only(log: &str) -> Execution {
     let mut import = read(log);
     assert_eq!(import.executions.len(), 1, "{log}");
@@ -45,7 +45,8 @@ fn report(log: &str) -> Report {
     Report::of(&only(log))
 }
 
-/// With one place of a log changed it is refused, with a sentence that says this.
+/// Replaces the first `from` in `log` with `to`, and asserts that importing fails with an error that contains
+/// `expected`.
 fn assert_refused(log: &str, (from, to): (&str, &str), expected: &str) {
     let changed = log.replacen(from, to, 1);
     assert_ne!(changed, log, "{from}");

@@ -1,4 +1,4 @@
-//! Puzzles as steps: what a win, a hint and a forged hand-in earn.
+//! Tests how puzzle steps are graded for a win, a hint and a forged hand-in.
 
 use lightcone::app::paper::{self, Print};
 use lightcone::app::{lesson_file, problem_step, puzzle_step, screen};
@@ -6,7 +6,7 @@ use lightcone_course::board::Move;
 
 use super::*;
 
-/// The example's shortest win, and one with a copy.
+/// The example puzzle's shortest winning moves, and a longer win that duplicates a message.
 const WIN: &str = "d0.1.1-d0.1.0";
 const LONGER: &str = "c0.1.0-d0.1.0-d0.1.1-d0.1.0.1";
 
@@ -44,15 +44,15 @@ fn only_offered_moves_that_break_the_given_program_earn_the_point() {
     let cases = [
         (run(WIN), Outcome::Passed),
         (run(LONGER), Outcome::Passed),
-        // A prefix, no move, and a harmless order.
+        // A prefix of a win, no moves, and a harmless ordering.
         (run("d0.1.1"), Outcome::Failed),
         (run(""), Outcome::Failed),
         (run("d0.1.0-d0.1.1"), Outcome::Failed),
-        // Beyond the budget: a second copy, a loss, a restart.
+        // Over budget: a second duplicate, a loss, a restart.
         (run("c0.1.0-c0.1.1-d0.1.1-d0.1.1.1-d0.1.0-d0.1.0.1"), Outcome::Rejected),
         (run("l0.1.1-d0.1.0"), Outcome::Rejected),
         (run("d0.1.0-d0.1.1-r1"), Outcome::Rejected),
-        // It breaks the first cure, whose program sends a third message.
+        // These moves only work against the first fix, whose program sends a third message.
         (run("d0.1.1-d0.1.2-d0.1.0"), Outcome::Rejected),
         (run(&format!("{WIN}-d0.1.0")), Outcome::Rejected),
         (run(&format!("{WIN}/cure-2")), Outcome::Rejected),
@@ -73,7 +73,7 @@ fn only_offered_moves_that_break_the_given_program_earn_the_point() {
     for (evidence, outcome) in cases {
         assert_eq!(claimed(&own, "late", &evidence), [outcome], "{evidence:.80}");
     }
-    // A program that fails before any move gives nobody a point.
+    // A program that fails before any move earns no point.
     let broken = example_with("if net.me == 0 {", "assert!(net.me == 9);\nif net.me == 0 {");
     assert_eq!(claimed(&broken, "late", &run("")), [Outcome::Unverified]);
 
@@ -97,13 +97,13 @@ fn a_win_is_recorded_and_a_later_hint_costs_nothing() {
     submit(&mut model, LONGER);
     puzzle_step::note_hint(&mut model);
     let hand_in = work(&model.guide().progress);
-    // A grader of the first version reads it.
+    // The file uses format version 1, so the oldest graders can read it.
     assert_eq!(hand_in.write(), file(&format!("lesson p\n- >late+ run moves={LONGER}")));
     assert_eq!(grade(&own, hand_in.write()), [Outcome::Passed]);
     let packed = HandIn::unpack(&hand_in.clone().pack(4_096).expect("it fits"));
     assert_eq!((packed, puzzle_step::recorded(&model)), (Some(hand_in), Move::read(LONGER)));
 
-    // The teacher takes the copy away.
+    // The teacher removes duplication from the move budget.
     let stricter = example_with("moves: copy 1\n", "");
     model.begin_lesson(stricter.clone(), Some(0));
     assert_eq!(puzzle_step::recorded(&model), None);

@@ -1,4 +1,4 @@
-//! Single puzzles as homework: a step and a point for each round, and what wrong work earns.
+//! Tests single puzzles assigned as homework, in which each round is a step worth one point.
 
 use std::sync::Arc;
 
@@ -26,7 +26,7 @@ fn cure(name: &str) -> String {
     std::fs::read_to_string(format!("tests/cures/{name}.txt")).expect("a cure")
 }
 
-/// The game of the present step, as the page opens it.
+/// Opens the current step's puzzle game and resumes it from the `stored` state, as the page does.
 fn opened(model: &Model, stored: &str) -> Game {
     let (spec, wins) = (puzzle_step::spec(model).expect("a puzzle"), puzzle_step::earlier_wins(model, false));
     let mut game =
@@ -77,7 +77,7 @@ fn each_round_gives_a_point_that_survives_a_reload_and_a_platforms_record() {
                 game.update(GameMsg::GoOn);
             }
             assert_eq!((game.next(), game.is_bug_known()), (Some(Next::Onward), place == last), "{id}");
-            // What an erased attempt has left wins nothing.
+            // Moves left in storage by an erased attempt do not count as a win.
             assert_eq!(opened(&model, &game.write()).evidence(), None, "{id} {place}");
             puzzle_step::record(&mut model, &game.evidence().expect("a win"));
             for stored in [game.write(), String::new()] {
@@ -141,7 +141,7 @@ fn wrong_work_in_a_round_gives_no_point() {
         assert_eq!(marks, [Outcome::Unverified, Outcome::Unverified, Outcome::Shown], "{step}");
     }
 
-    // A lecture shows the fix, and the learner repeats it.
+    // Lecture mode reveals the fix, and the learner then submits it.
     let mut model = learner();
     model.begin_lesson(code.clone(), Some(2));
     model.update(Msg::Guide(LessonMsg::Advance));

@@ -1,4 +1,5 @@
-//! Every key that the page's code writes to the browser's storage is in one of the backup's two lists.
+//! Checks that every key that the page writes to browser storage is explicitly included in or excluded from
+//! backups.
 
 use std::collections::BTreeMap;
 
@@ -6,11 +7,12 @@ use lightcone::app::hand_in::backup::keys::is_carried;
 
 use crate::source::{File, code_of, files, strings_of};
 
-/// The functions whose first argument is a key.
+/// The functions that write to browser storage. Their first argument is the key.
 const WRITERS: [&str; 3] = ["set_setting(", "set_if_absent(", "store_result("];
 
-/// The keys that begin with no literal and no constant: the argument without its modules, how often it occurs, and a sample of
-/// each kind of key that it can be.
+/// Storage keys that are computed at run time instead of starting with a literal or constant. Each entry has
+/// the key expression without its module path, its number of occurrences, and a sample of each kind of key
+/// that it produces.
 const COMPUTED: &[(&str, usize, &str)] = &[
     ("[prefix(place),&id].concat()", 2, "figure-1 program-1"),
     ("self.place()", 1, "write-lamport"),
@@ -34,7 +36,8 @@ const COMPUTED: &[(&str, usize, &str)] = &[
     ("moves_key(id)", 1, "puzzle-oven/moves"),
 ];
 
-/// The first arguments of a file's calls of [`WRITERS`], without blanks, modules, a leading `&` and `format!`.
+/// Returns the key argument of each call to [`WRITERS`] in `file`, with whitespace, module paths, a leading
+/// `&` and `format!` removed.
 fn arguments(file: &File) -> Vec<String> {
     let code = code_of(&file.text);
     let calls = WRITERS.iter().flat_map(|writer| code.match_indices(writer));
@@ -54,11 +57,12 @@ fn arguments(file: &File) -> Vec<String> {
     calls.filter(|(at, _)| !code[..*at].ends_with("fn ")).map(argument).collect()
 }
 
-/// The key, or the beginning of one, that an argument spells out or takes from a constant.
+/// Resolves an argument to the storage key or key prefix in its string literal or constant. Returns `None` if
+/// the key is computed.
 fn spelt(argument: &str, file: &File, all: &[&File]) -> Option<String> {
     let constant = |name: &str| {
         let head = format!("const {name}: &str = \"");
-        // Several files may have a constant of this name: the nearest is meant.
+        // If several files define this constant, use the one with the closest path.
         let nearness =
             |other: &File| other.path.bytes().zip(file.path.bytes()).take_while(|(a, b)| a == b).count();
         let defined = all.iter().filter_map(|other| Some((nearness(other), other.text.split_once(&head)?.1)));

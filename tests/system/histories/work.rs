@@ -1,4 +1,4 @@
-//! How much work a verdict takes on long histories, counted by the budget.
+//! Tests the cost of checking long histories, measured in units of the checker's work budget.
 
 #[path = "../../../benches/common/histories.rs"]
 mod generated;
@@ -13,7 +13,7 @@ fn read(text: &str) -> History {
     History::of(&import(text.as_bytes(), &Options::default()).expect("a history").executions[0].trace)
 }
 
-/// The work of the verdict on linearizability, which must be as expected.
+/// Checks a generated history for linearizability, asserts the expected verdict, and returns the work spent.
 fn work(shape: Shape, is_stale: bool) -> u64 {
     let mut budget = Budget::new(Budget::MAX_VERDICT);
     let verdict = Checker::new(&read(&shape.history(is_stale))).verdict(Level::Linearizable, &mut budget);
@@ -50,7 +50,8 @@ fn the_work_on_registers_grows_linearly() {
 #[test]
 fn a_key_that_is_hard_to_decide_does_not_hide_one_that_is_broken() {
     let mut history = History::default();
-    // Concurrent writes, each with its read, and then two reads that only an exhaustive search finds contradictory.
+    // Concurrent writes, each with a matching read, followed by two reads whose contradiction takes an
+    // exhaustive search to prove.
     let mut add_key = |key: &str, writes: u16, start: u32| {
         for client in 0..writes {
             let value = history.value(&client.to_string());
@@ -104,7 +105,7 @@ fn the_witness_of_a_stale_read_among_many_operations_is_short() {
 fn write_skew_is_found_among_thousands_of_transactions() {
     let mut history = History::default();
     for nth in 0..2_000 {
-        // Two overlap, and each reads the key that the other writes.
+        // Two transactions overlap, and each reads the key that the other writes.
         let (call, read, write) = match nth {
             1_500 => (3_000, "a".to_owned(), "b".to_owned()),
             1_501 => (3_000, "b".to_owned(), "a".to_owned()),

@@ -1,4 +1,5 @@
-//! What programs print besides: other lists and maps, records, times, comments. The clocks, messages and causes are found among them.
+//! Checks that clocks, messages and causes are found among other program output, such as unrelated lists,
+//! maps, records, times and comments.
 
 use lightcone::formats::{Fields, Options, import};
 

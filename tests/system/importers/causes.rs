@@ -1,4 +1,5 @@
-//! Logs without vector clocks: what events say of one another by names, in the words of many tools.
+//! Tests logs without vector clocks, in which causality comes from message, parent or span IDs in the formats
+//! of many tools.
 
 use lightcone::analysis::{Causality, Relation};
 use lightcone::base::EventId;
@@ -7,7 +8,8 @@ use lightcone::formats::{Execution, LogFile, Options, import, import_all};
 
 use super::only;
 
-/// The events as `host label`, in the order of the trace, and which comes before which by their places there.
+/// Imports `log` and asserts its events (as `host label`, in trace order) and its causal edges between hosts
+/// (as pairs of event indices).
 fn check(log: &str, events: &[&str], arrows: &[(usize, usize)]) -> Execution {
     let execution = only(log);
     let trace = &execution.trace;
@@ -37,7 +39,7 @@ fn sends_and_receives_share_the_name_of_their_message() {
            {"process":"ann","type":"MSG_RECEIVED","msgId":2,"text":"ho"}"#,
         r#"[{"host":{"name":"ann"},"sent":["a"],"msg":"hi"}, {"host":{"name":"ben"},"received":["a"],"msg":"hi"},
             {"host":{"name":"ben"},"sent":["b"],"msg":"ho"}, {"host":{"name":"ann"},"received":["b"],"msg":"ho"}]"#,
-        // Without a host, it is whoever sends or receives. The answer has the name of the question.
+        // Without a host field, the host is the sender or receiver. The reply reuses the request's ID.
         r#"{"direction":"out","from":"ann","to":"ben","requestId":7,"msg":"hi"}
            {"direction":"in","from":"ann","to":"ben","requestId":7,"msg":"hi"}
            {"direction":"out","from":"ben","to":"ann","requestId":7,"msg":"ho"}
@@ -77,10 +79,10 @@ fn lines_name_causes_and_messages_as_objects_do() {
     }
     let log = "[a] e1 x\n[b] e2 y parent=e1\n[c] e3 z caused_by=[e1, e2]\n";
     check(log, &["a x", "b y", "c z"], &[(0, 1), (0, 2), (1, 2)]);
-    // A number that never falls is a time, and hosts are numbered alike.
+    // A non-decreasing number is a timestamp, and host names follow a common numbering pattern.
     let log = "002317 VOTE S1 wins\n002317 LEAD S1 sends msg_id=7\n002318 LOG1 S2 received msg_id=7\n";
     assert_eq!(only(log).trace.names(), ["S1", "S2"]);
-    // Nobody can tell which of two greetings arrived first.
+    // It is ambiguous which of the two identical messages arrived first.
     let log = "a sends hello\nb sends hello\nc received hello\nc received hello\n";
     assert!(
         import(log.as_bytes(), &Options::default())
@@ -88,7 +90,8 @@ fn lines_name_causes_and_messages_as_objects_do() {
     );
 }
 
-/// What a logger, a container or a system writes before a line, for the host and the time.
+/// A function that builds a log line's prefix from a host name and a time in seconds, as a logger or
+/// container runtime would.
 type Before = fn(&str, u32) -> String;
 
 #[test]
@@ -132,19 +135,20 @@ fn messages_are_told_in_few_words() {
         "ann: send(hi)\nben: recv(hi)\n",
         "ann sending hi\nben got hi\n",
         "{\"node\":\"ann\",\"event\":\"broadcast\",\"message\":\"hi\"}\n{\"node\":\"ben\",\"event\":\"deliver\",\"message\":\"hi\"}\n",
-        // A row for each message.
+        // One row per message.
         "{\"from\":\"ann\",\"to\":\"ben\",\"sent_at\":1.0,\"received_at\":1.5,\"msg\":\"hi\"}\n",
         "from,to,send_time,recv_time,label\nann,ben,1.0,1.5,hi\n",
     ] {
         check(log, &["ann hi", "ben hi"], &[(0, 1)]);
     }
-    // The number behind a name is that of a clock; whoever receives the same words from two says from whom.
+    // A number after a message name is a clock value. Identical messages from two senders are distinguished
+    // by `from`.
     check("m1 sent by ann to ben\nm1 received by ben from ann\n", &["ann m1", "ben m1"], &[(0, 1)]);
     check("P1 sends m1 (1)\nP2 receives m1 (2)\n", &["P1 m1", "P2 m1"], &[(0, 1)]);
     let log =
         "ann sent hi to cleo\nben sent hi to cleo\ncleo received hi from ben\ncleo received hi from ann\n";
     check(log, &["ann hi", "ben hi", "cleo hi", "cleo hi"], &[(0, 3), (1, 2)]);
-    // MPI keeps the order of messages with one tag.
+    // MPI delivers messages with the same tag in order.
     let log = "[rank 0] MPI_Send dest=1 tag=7\n[rank 0] MPI_Send dest=1 tag=7\n[rank 1] MPI_Recv source=0 tag=7\n\
                [rank 1] MPI_Recv source=0 tag=7\n";
     let [first, second] = ["0 to 1 tag 7 #1", "0 to 1 tag 7 #2"];
@@ -196,7 +200,7 @@ fn a_server_may_share_its_clients_span() {
         assert_eq!(causality.relation(find(one), find(other)), Relation::Before, "{one} {other}");
     }
     assert_eq!(causality.relation(find("store ends"), find("post ends")), Relation::Concurrent);
-    // The parent of both is a cause of the client's alone.
+    // The shared parent span is a direct cause of only the client's span.
     let log = r#"[{"traceId":"1","id":"r","name":"root","localEndpoint":{"serviceName":"f"}},
                   {"traceId":"1","id":"a","parentId":"r","kind":"CLIENT","name":"get","localEndpoint":{"serviceName":"f"}},
                   {"traceId":"1","id":"a","parentId":"r","kind":"SERVER","shared":true,"name":"post","localEndpoint":{"serviceName":"b"}}]"#;
@@ -230,7 +234,7 @@ fn lamports_clocks_are_held_against_the_messages() {
     };
     let fine = check(&log(5), &["a m", "b m"], &[(0, 1)]);
     assert!(fine.remarks.errors.is_empty());
-    // The numbers are those of the log.
+    // The timestamps are taken from the log, not recomputed.
     let trace = &fine.trace;
     let stamps = lightcone::analysis::Stamps::of(trace);
     assert_eq!(stamps.at(trace, &Causality::of(trace), EventId(1)).lamport.0, 5);
@@ -260,7 +264,7 @@ fn what_is_missing_is_said_and_causes_that_follow_from_themselves_are_errors() {
     );
 }
 
-/// What the console exporter of JavaScript prints of a span.
+/// Formats a span as OpenTelemetry's JavaScript console exporter prints it.
 fn console(service: &str, name: &str, id: &str, parent: &str, kind: u32, [begin, lasts]: [u32; 2]) -> String {
     let parent = match parent {
         "" => "parentSpanContext: undefined".to_owned(),
@@ -275,7 +279,7 @@ fn console(service: &str, name: &str, id: &str, parent: &str, kind: u32, [begin,
     )
 }
 
-/// What the collector's debug exporter prints of the spans of a service.
+/// Formats a service's spans as the OpenTelemetry Collector's debug exporter prints them.
 fn debugged(service: &str, spans: &[(&str, &str, &str, &str, [u32; 2])]) -> String {
     let mut text = format!(
         "ResourceSpans #0\nResource attributes:\n     -> service.name: Str({service})\nScopeSpans #0\n"
@@ -292,7 +296,7 @@ fn debugged(service: &str, spans: &[(&str, &str, &str, &str, [u32; 2])]) -> Stri
 
 #[test]
 fn spans_are_read_as_opentelemetry_prints_them_for_people() {
-    // They are printed when they end.
+    // Spans are printed in the order in which they end.
     let printed = console("cart", "reads", "c3", "b2", 0, [30, 20])
         + &console("cart", "gives", "b2", "a1", 1, [20, 50])
         + &console("web", "asks", "a1", "", 2, [10, 80]);
@@ -320,7 +324,8 @@ fn causes_have_the_names_that_tools_and_stores_give_them() {
         r#"[{"trace_id":7,"span_id":1,"parent_id":0,"service":"a","name":"x"},
             {"trace_id":7,"span_id":2,"parent_id":1,"service":"b","name":"y"}]"#,
         "name,id,operation_Id,operation_ParentId,cloud_RoleName\nx,1,t,,a\ny,2,t,1,b\n",
-        // Events in a store happen to a stream; those of CloudEvents have a source. What they all belong to is no message.
+        // The host is an event store's stream, or the source in CloudEvents. A shared correlation ID is not a
+        // message.
         r#"[{"eventStreamId":"a","eventType":"x","eventId":"1","metadata":{"$correlationId":"c"}},
             {"eventStreamId":"b","eventType":"y","eventId":"2","metadata":{"$correlationId":"c","$causationId":"1"}}]"#,
         r#"{"specversion":"1.0","id":"1","source":"a","type":"x","correlationid":"c"}
@@ -329,7 +334,7 @@ fn causes_have_the_names_that_tools_and_stores_give_them() {
         let remarks = check(log, &["a x", "b y"], &[(0, 1)]).remarks;
         assert_eq!((remarks.gaps.count, remarks.unread.count), (0, 0), "{log}");
     }
-    // As `git log` can be told to print it.
+    // Output of `git log` with a custom format.
     let log = r#"{"commit":"c1","author":"a","parents":"","subject":"x"}
                  {"commit":"c2","author":"b","parents":"c1","subject":"x"}
                  {"commit":"c3","author":"c","parents":"c1","subject":"x"}
@@ -345,7 +350,7 @@ fn causes_have_the_names_that_tools_and_stores_give_them() {
 #[test]
 fn nodes_of_maelstrom_note_their_messages() {
     let one = include_str!("../../logs/maelstrom.log");
-    // The library for Go prints what it receives otherwise.
+    // Maelstrom's Go library prints received messages in a different format.
     let other = "2024/05/01 10:00:00 Received {n1 n2 {\"type\":\"read\",\"msg_id\":7}}\n\
                  2024/05/01 10:00:01 Sent {\"src\":\"n2\",\"dest\":\"n1\",\"body\":{\"type\":\"read_ok\",\"in_reply_to\":7}}\n";
     let files =
@@ -385,19 +390,19 @@ fn processes_of_erlang_name_their_messages_by_serial_numbers() {
 #[test]
 fn spans_are_found_however_deep_a_tool_lays_them() {
     for log in [
-        // Google's, where the first span names no parent.
+        // Google's format, in which the first span has no parent field.
         r#"{"projectId":"p","traceId":"t","spans":[
             {"spanId":"1","kind":"RPC_CLIENT","name":"x","startTime":"2024-05-01T10:00:00Z","endTime":"2024-05-01T10:00:00.3Z",
              "labels":{"/component":"grpc","g.co/gae/app/module":"a"}},
             {"spanId":"2","kind":"RPC_SERVER","name":"y","startTime":"2024-05-01T10:00:00.1Z","endTime":"2024-05-01T10:00:00.2Z",
              "parentSpanId":"1","labels":{"g.co/gae/app/module":"b"}}]}"#,
-        // Datadog's page gives them by their ids, with seconds.
+        // Datadog's web UI keys spans by ID, with times in seconds.
         r#"{"trace":{"root_id":"1","spans":{
             "1":{"trace_id":"7","span_id":"1","parent_id":"0","start":1700000000.0,"duration":0.3,"service":"a","name":"x",
                  "type":"web","meta":{"span.kind":"client"}},
             "2":{"trace_id":"7","span_id":"2","parent_id":"1","start":1700000000.1,"duration":0.1,"service":"b","name":"y",
                  "type":"web","meta":{"span.kind":"server"}}}},"orphaned":[]}"#,
-        // Jaeger's, as Elasticsearch answers.
+        // Jaeger spans in an Elasticsearch response.
         r#"{"took":5,"hits":{"total":2,"hits":[
             {"_index":"jaeger-span","_type":"_doc","_id":"7","_source":{"traceID":"t","spanID":"1","operationName":"x",
              "references":[],"startTime":1700000000000000,"duration":300000,"tags":[{"key":"span.kind","value":"client"}],
@@ -405,7 +410,7 @@ fn spans_are_found_however_deep_a_tool_lays_them() {
             {"_index":"jaeger-span","_type":"_doc","_id":"8","_source":{"traceID":"t","spanID":"2","operationName":"y",
              "references":[{"refType":"CHILD_OF","traceID":"t","spanID":"1"}],"startTime":1700000000100000,"duration":100000,
              "tags":[{"key":"span.kind","value":"server"}],"process":{"serviceName":"b","tags":[]}}}]}}"#,
-        // SkyWalking numbers the spans of each segment from 0 on.
+        // SkyWalking numbers the spans of each segment from 0.
         r#"{"data":{"trace":{"spans":[
             {"traceId":"t","segmentId":"s1","spanId":0,"parentSpanId":-1,"refs":[],"serviceCode":"a","startTime":1700000000000,
              "endTime":1700000000300,"endpointName":"x","type":"Exit","peer":"b:80"},
@@ -421,9 +426,9 @@ fn spans_are_found_however_deep_a_tool_lays_them() {
 #[test]
 fn what_programs_note_of_messages_and_spans_is_read_where_it_suffices() {
     for log in [
-        // A message of Kafka is named by where it stands in its topic.
+        // A Kafka message is identified by its topic, partition and offset.
         "node=a event=produced topic=t partition=0 offset=7\nnode=b event=consumed topic=t partition=0 offset=7\n",
-        // Spans of Rust's `tracing` hold the fields of whoever is at work.
+        // With Rust's `tracing`, the node name is a field of the current span.
         r#"{"fields":{"message":"sending","msg_id":"t-0@7"},"target":"x","span":{"node":"a","name":"peer"}}
            {"fields":{"message":"received","msg_id":"t-0@7"},"target":"x","span":{"node":"b","name":"peer"}}"#,
     ] {
@@ -443,7 +448,7 @@ fn instances_that_share_a_name_are_apart_and_others_keep_theirs() {
             hosts[0], pids[0], hosts[1], pids[1]
         )
     };
-    // In a container every program is the first process.
+    // In containers, every program has PID 1.
     check(&log(["a", "b"], [1, 1]), &["a x", "b y"], &[(0, 1)]);
     check(&log(["a", "a"], [7, 8]), &["a 7 x", "a 8 y"], &[(0, 1)]);
 }
@@ -451,25 +456,25 @@ fn instances_that_share_a_name_are_apart_and_others_keep_theirs() {
 #[test]
 fn what_lies_around_a_log_is_taken_off() {
     for log in [
-        // Behind what `kubectl` and a collector write, where the pod may be the only name of the host.
+        // Prefixes added by `kubectl` and by a log collector. The pod name may be the only host name.
         "[pod/a/app] {\"event\":\"send\",\"msg_id\":\"m\"}\n[pod/b/app] {\"event\":\"receive\",\"msg_id\":\"m\"}\n",
         "10:00:00 x1 INFO {\"node\":\"a\",\"event\":\"sent\",\"msgId\":\"m\"}\n10:00:01 x2 INFO {\"node\":\"b\",\"event\":\"received\",\"msgId\":\"m\"}\n",
-        // As Go's zap and .NET's Serilog write it.
+        // The formats of Go's zap and .NET's Serilog.
         "2024-05-01T10:00:00.1Z\tINFO\tpeer.go:12\tm\t{\"node\": \"a\", \"vc\": {\"a\": 1}}\n2024-05-01T10:00:00.2Z\tINFO\tpeer.go:30\tm\t{\"node\": \"b\", \"vc\": {\"a\": 1, \"b\": 1}}\n",
         r#"{"@t":"2024-05-01T10:00:00.1Z","@mt":"Sent {MessageId}","MessageId":"m","Application":"a"}
            {"@t":"2024-05-01T10:00:00.2Z","@mt":"Received {MessageId}","MessageId":"m","Application":"b"}"#,
-        // As text within objects.
+        // Log lines embedded as strings in JSON objects.
         r#"{"_HOSTNAME":"a","MESSAGE":"m clock={\"a\":1}"}
            {"_HOSTNAME":"b","MESSAGE":"m clock={\"a\":1,\"b\":1}"}"#,
         r#"{"log":"a {\"a\":1}\n","stream":"stdout","time":"2024-05-01T10:00:00Z"}
            {"log":"m\n","stream":"stdout","time":"2024-05-01T10:00:00Z"}
            {"log":"b {\"a\":1, \"b\":1}\n","stream":"stdout","time":"2024-05-01T10:00:01Z"}
            {"log":"m\n","stream":"stdout","time":"2024-05-01T10:00:01Z"}"#,
-        // Records as languages print them, on one line or over several.
+        // Debug output of various languages, on one line or several.
         "Event { node: \"a\", clock: VClock { map: {\"a\": 1} }, kind: m }\nEvent { node: \"b\", clock: VClock { map: {\"a\": 1, \"b\": 1} }, kind: m }\n",
         "INFO:root:Event(node='a', clock={'a': 1}, kind='m')\nINFO:root:Event(node='b', clock={'a': 1, 'b': 1}, kind='m')\n",
         "{:node :a, :event \"m\", :clock {:a 1}}\n{:node :b, :event \"m\", :clock {:a 1, :b 1}}\n",
-        // Quoted in an answer, or moved in.
+        // Quoted as in an email reply, or indented.
         "> a {\"a\":1}\n> m\n> b {\"a\":1, \"b\":1}\n> m\n",
         "    a {\"a\":1}\n    m\n    b {\"a\":1, \"b\":1}\n    m\n",
         "```json\n[{\"node\":\"a\",\"clock\":{\"a\":1},\"event\":\"m\"},\n{\"node\":\"b\",\"clock\":{\"a\":1,\"b\":1},\"event\":\"m\"}]\n```\n",
@@ -478,7 +483,7 @@ fn what_lies_around_a_log_is_taken_off() {
     ] {
         let execution = check(log, &["a m", "b m"], &[(0, 1)]);
         assert_eq!(execution.remarks.unread.count, 0, "{log}");
-        // Lines keep their numbers.
+        // Line numbers refer to the original text.
         let last = execution.trace.line(EventId(1)).expect("a line") as usize;
         assert!(log.lines().nth(last - 1).is_some_and(|line| line.contains(['b', '{'])), "{log}");
     }

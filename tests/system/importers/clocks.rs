@@ -1,10 +1,11 @@
-//! Which clock of a line is that of its event, and which word names the host, in whatever way programs print them.
+//! Tests the heuristics that pick an event's vector clock and host name out of a free-form log line.
 
 use lightcone::formats::{LogFile, Options, import, import_all};
 
 use super::read;
 
-/// Two processes that write to each other, each line written so: whatever stands for the host, the verb and the clock.
+/// Generates the log of a two-process message exchange from the template `line`, substituting `HOST`, `VERB`
+/// and `CLOCK`.
 fn exchange(line: &str, hosts: [&str; 2]) -> String {
     let clocks = ["[1, 0]", "[1, 1]", "[1, 2]", "[2, 2]"];
     let events = [(0, "send"), (1, "receive"), (1, "send"), (0, "receive")];
@@ -14,7 +15,7 @@ fn exchange(line: &str, hosts: [&str; 2]) -> String {
     events.into_iter().zip(clocks).map(line).collect()
 }
 
-/// The hosts by name with how many events each has, and how many arrows there are between them; of each execution.
+/// Summarises each imported execution as its `host:event count` pairs, its number of messages and any errors.
 fn told(import: &lightcone::formats::Import) -> String {
     let of = |execution: &lightcone::formats::Execution| {
         let (trace, remarks) = (&execution.trace, &execution.remarks);
@@ -73,7 +74,7 @@ fn a_part_of_a_log_and_an_odd_one_have_their_hosts_too() {
             "P1:2 P2:2 P3:1 2",
         ),
         ("a: (4,4,2)\nb: (4,2,2)\nc: (2,2,3)\nd: (4,3,2)\ne: (4,4,4)\nf: (3,2,2)\n", "P1:2 P2:2 P3:2 2"),
-        // What stands around the events has clocks as well.
+        // Header and footer lines contain clocks too.
         (
             "P0 initial clock [0, 0, 0]\nP1 initial clock [0, 0, 0]\nP0 internal event, clock [1, 0, 0]\n\
              P0 sends message to P1, clock [2, 0, 0]\nP1 receives message from P0, clock [2, 1, 0]\n\
@@ -104,13 +105,13 @@ fn of_two_clocks_in_a_line_that_is_taken_which_counts_the_events() {
         "P1 send: [0, 0] -> [1, 0]\nP2 recv: [0, 0] -> [1, 1]\nP2 send: [1, 1] -> [1, 2]\nP1 recv: [1, 0] -> [2, 2]\n",
         "P1 send clock={'P1': 1, 'P2': 0}\nP2 recv msg_clock={'P1': 1, 'P2': 0} clock={'P1': 1, 'P2': 1}\n\
          P2 send clock={'P1': 1, 'P2': 2}\nP1 recv msg_clock={'P1': 1, 'P2': 2} clock={'P1': 2, 'P2': 2}\n",
-        // What came in may have a line of its own.
+        // The received clock may be printed on a line of its own.
         "[P1] Sending with clock [1, 0]\n[P2] Received clock [1, 0]\n[P2] Updated clock: [1, 1]\n\
          [P2] Sending with clock [1, 2]\n[P1] Received clock [1, 2]\n[P1] Updated clock: [2, 2]\n",
     ] {
         assert_eq!(told(&read(log)), "P1:2 P2:2 2", "{log}");
     }
-    // Two in a line of a table are two events.
+    // Two clocks in one table row are two events.
     let columns = "| P1 | P2 |\n|----|----|\n| a (1,0) | b (1,1) |\n| d (2,2) | c (1,2) |\n";
     assert_eq!(told(&read(columns)), "P1:2 P2:2 2");
 }
@@ -160,7 +161,7 @@ fn files_are_of_a_process_each_whatever_all_lines_have_in_common() {
         let found = import_all(&files, &Options::default()).unwrap_or_else(|bad| panic!("{bad}\n{one}"));
         assert_eq!(told(&found), "n0:1 n1:1 1", "{one}");
     }
-    // As `grep` prints them.
+    // Lines prefixed with file names, as `grep` prints them.
     for line in ["HOST:VERB CLOCK", "HOST:3:VERB CLOCK", "HOST:3:10:00:03 INFO VERB CLOCK"] {
         let log = exchange(line, ["n0.log", "n1.log"]);
         assert_eq!(told(&read(&log)), "n0.log:2 n1.log:2 2", "{log}");

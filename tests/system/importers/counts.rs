@@ -1,11 +1,11 @@
-//! The numbers of a report against an oracle that is slow and simple: clocks compared pair by pair, and arrows kept only
-//! where no other event lies between.
+//! Checks the statistics of an import report against a brute-force oracle, which compares all pairs of clocks
+//! and computes the transitive reduction directly.
 
 use std::fmt::Write;
 
 use super::{only, report};
 
-/// A generator of its own, so that a failure is repeated by its seed.
+/// A small seeded random number generator, so that failures are reproducible.
 struct Dice(u64);
 
 impl Dice {
@@ -16,7 +16,7 @@ impl Dice {
     }
 }
 
-/// A run of processes that send to one another, kept as every event's clock: a host and counts.
+/// An execution of communicating processes, stored as the host and vector clock of each event.
 #[derive(Clone)]
 struct Run {
     hosts: usize,
@@ -30,7 +30,7 @@ impl Run {
         let mut run = Self { hosts, events: Vec::new() };
         for _ in 0..events {
             let host = dice.below(hosts);
-            // Sometimes an event hears of one or two others, which may be recent or long past.
+            // Sometimes merge the clocks of one or two earlier events, which may be recent or old.
             for _ in 0..[0, 0, 1, 1, 2][dice.below(5)] {
                 if run.events.is_empty() {
                     break;
@@ -58,7 +58,8 @@ impl Run {
         all.clone().map(|one| all.clone().filter(|&other| self.before(one, other)).count() as u64).sum()
     }
 
-    /// The arrows of the transitive reduction between different hosts, by definition.
+    /// Counts the edges between different hosts in the transitive reduction of happened-before, by brute
+    /// force.
     fn edges(&self) -> usize {
         let all = 0..self.events.len();
         let is_edge = |one: usize, other: usize| {
@@ -73,7 +74,7 @@ impl Run {
         edges
     }
 
-    /// The events stand in an order of causes, so that one pass finds the longest chain.
+    /// Returns the length of the longest causal chain. The events are in causal order, so one pass is enough.
     fn longest_chain(&self) -> u64 {
         let mut heights: Vec<u64> = Vec::new();
         for event in 0..self.events.len() {
@@ -83,7 +84,8 @@ impl Run {
         heights.into_iter().max().unwrap_or(0)
     }
 
-    /// Whether every event counts itself, and knows more than each event that it knows of.
+    /// Returns whether the vector clocks are consistent: each counts its own event and is greater than the
+    /// clock of every event in its past.
     fn is_sound(&self) -> bool {
         self.events.iter().enumerate().all(|(event, (host, clock))| {
             let causes = (0..self.events.len()).filter(|&cause| self.before(cause, event));
@@ -94,7 +96,7 @@ impl Run {
         })
     }
 
-    /// Whether every event that is counted is there.
+    /// Returns whether every event that some clock refers to is present.
     fn is_whole(&self) -> bool {
         (0..self.hosts).all(|host| {
             let events = self.events.iter().filter(|event| event.0 == host).count();
@@ -108,12 +110,12 @@ impl Run {
         run
     }
 
-    /// The log with clocks that are lists, an event a line.
+    /// Formats the run as a log with one event per line and clocks written as lists.
     fn lists(&self) -> String {
         self.events.iter().map(|(host, clock)| format!("P{host} works, clock {clock:?}\n")).collect()
     }
 
-    /// The log of some of the events, as it is after `grep`.
+    /// Returns a random subset of the events and its log, as if the log had been filtered with `grep`.
     fn part(&self, seed: u64) -> (Self, String) {
         let mut dice = Dice(seed);
         let events = self.events.iter().filter(|_| dice.below(3) > 0).cloned().collect();
@@ -122,7 +124,7 @@ impl Run {
         (part, log)
     }
 
-    /// The log, its events in a random order if asked.
+    /// Formats the run as a log. If `shuffle` holds a seed, the events are written in random order.
     fn log(&self, shuffle: Option<u64>) -> String {
         let mut order: Vec<usize> = (0..self.events.len()).collect();
         if let Some(seed) = shuffle {
@@ -237,7 +239,8 @@ fn ten_thousand_events_are_counted_at_once() {
 
 #[test]
 fn any_one_wrong_number_is_one_error_on_a_line_that_explains_it() {
-    // With the further seeds, lists easily go to the wrong hosts or seem to be two runs.
+    // The extra seeds are hard cases, whose list clocks are easily assigned to the wrong hosts or split into
+    // two runs.
     for seed in (0..250).chain([530, 553, 730, 1_424]) {
         let mut dice = Dice(seed);
         let (hosts, events) = (2 + dice.below(4), 8 + dice.below(20));
@@ -255,9 +258,9 @@ fn any_one_wrong_number_is_one_error_on_a_line_that_explains_it() {
             };
             let errors = only(&log).remarks.errors;
             let holds = match errors.as_slice() {
-                // A clock of nothing but zeros is the state before any event.
+                // An all-zero clock is treated as the initial state, not as an event.
                 [] => run.is_sound() || run.events[event].1.iter().all(|count| *count == 0),
-                // A name that is added to one clock looks the same as one that later clocks have lost.
+                // An entry wrongly added to one clock is indistinguishable from one missing in later clocks.
                 [_] if lines == 2 && right == 0 => true,
                 [error] => explains((error.line as usize - 1) / lines),
                 _ => false,
@@ -279,7 +282,7 @@ fn one_wrong_number_in_a_long_log_is_one_error() {
 
 #[test]
 fn whichever_lines_are_missing_the_rest_keeps_its_order_and_has_no_error() {
-    // With the further seeds, lists easily go to the wrong hosts.
+    // The extra seeds are hard cases, whose list clocks are easily assigned to the wrong hosts.
     for seed in (0..120).chain([519, 537, 849]) {
         let mut dice = Dice(seed);
         let mut part = Run::random(seed, 3 + dice.below(3), 16 + dice.below(20));
