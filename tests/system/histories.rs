@@ -27,7 +27,7 @@ fn read(file: &Path) -> History {
 }
 
 #[test]
-fn registers_of_etcd_are_judged_as_porcupine_judges_them() {
+fn etcd_verdicts_match_porcupine() {
     let files = files("etcd");
     assert_eq!(files.len(), 67);
     for file in files {
@@ -41,7 +41,7 @@ fn registers_of_etcd_are_judged_as_porcupine_judges_them() {
 }
 
 #[test]
-fn key_value_stores_are_judged_as_their_names_say() {
+fn key_value_verdicts_match_their_file_names() {
     let files = files("kv");
     assert_eq!(files.len(), 3);
     for file in files {
@@ -69,7 +69,7 @@ fn told(steps: &[&str]) -> History {
 }
 
 #[test]
-fn lists_are_appended_to_whatever_their_elements_are() {
+fn list_append_supports_all_key_and_element_types() {
     for (one, other) in [("1", "12"), ("-1", "5000000000"), ("\"a\"", "\"b\""), (":a", ":b")] {
         for key in [":x", "5", "\"x\""] {
             let append = |it: &str| format!(":f :txn, :value [[:append {key} {it}]]");
@@ -86,7 +86,7 @@ fn lists_are_appended_to_whatever_their_elements_are() {
 }
 
 #[test]
-fn a_transaction_without_an_answer_holds_nothing_that_is_called_later() {
+fn indeterminate_transaction_does_not_absorb_later_operations() {
     let log = "{:process 0, :type :invoke, :f :txn, :value [[:w :x 1]]}\n\
                {:process 0, :type :info, :f :txn, :value [[:w :x 1]]}\n\
                {:process 0, :type :invoke, :f :read, :key :x, :value nil}\n\
@@ -96,7 +96,7 @@ fn a_transaction_without_an_answer_holds_nothing_that_is_called_later() {
 }
 
 #[test]
-fn keys_in_values_are_told_from_lists_in_a_register() {
+fn key_value_pairs_are_distinguished_from_list_values() {
     let keys = |steps: &[&str]| told(steps).keys().len();
     assert_eq!(keys(&[":f :cas, :value [0 [nil 1]]", ":f :cas, :value [1 [nil 2]]"]), 2);
     assert_eq!(keys(&[":f :write, :value [1 2]", ":f :cas, :value [[1 2] [3 4]]"]), 1);
@@ -105,7 +105,7 @@ fn keys_in_values_are_told_from_lists_in_a_register() {
 }
 
 #[test]
-fn steps_are_in_the_order_that_they_state() {
+fn entries_are_ordered_by_their_index_or_time_field() {
     let step = |process, step: &str, at| format!("{{:process {process} :type {step} :{at}}}\n");
     for at in ["index", "time"] {
         // Two clients run one after the other, but the second client's entries come first in the file.
@@ -121,7 +121,7 @@ fn steps_are_in_the_order_that_they_state() {
 }
 
 #[test]
-fn transactions_may_be_told_by_their_answers_alone() {
+fn transactions_can_be_given_without_invocations() {
     let judged = |last: &str| {
         let log = format!(
             "{{:type :ok, :value [[:append :x 1] [:r :y [1]]]}}\n{{:type :ok, :value [[:append :x 2] [:append :y 1]]}}\n\

@@ -9,7 +9,7 @@ use lightcone::sim::{Act, Disruption, MessageRef, Planned};
 const MOST: u64 = 50 * 24 * 60 * 60 * 1_000_000_000;
 
 #[test]
-fn an_impossible_plan_is_refused_with_its_reason() {
+fn invalid_planned_fault_is_rejected_with_a_reason() {
     let engine = Model::new(&sandbox::SCENE).link().spec.start();
     let check = |from, until, fault| {
         engine.check(&Act::Plan(Planned { from: TrueTime(from), until: TrueTime(until), fault }))

@@ -112,7 +112,7 @@ fn a_win_is_recorded_and_a_later_hint_costs_nothing() {
 }
 
 #[test]
-fn a_hint_or_a_lectures_solution_counts_as_shown_also_after_a_hand_in_was_restored() {
+fn using_a_hint_or_solution_forfeits_the_point_even_after_a_restore() {
     let own = example();
     let mut model = at_start(&own);
     puzzle_step::note_hint(&mut model);
@@ -131,7 +131,7 @@ fn a_hint_or_a_lectures_solution_counts_as_shown_also_after_a_hand_in_was_restor
 }
 
 #[test]
-fn prose_among_puzzles_shows_no_run_and_a_programs_text_stays_text_on_paper() {
+fn text_only_step_hides_the_run_and_printed_program_output_is_escaped() {
     let own = example_with("## Leave", "## Before {#before}\n\nRead this.\n\n## Leave");
     assert!(problem_step::hides_run(&at_start(&own)));
     let own =

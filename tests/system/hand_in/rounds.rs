@@ -36,7 +36,7 @@ fn opened(model: &Model, stored: &str) -> Game {
 }
 
 #[test]
-fn each_puzzle_can_be_set_as_far_as_its_file_offers() {
+fn each_puzzle_can_be_assigned_with_the_rounds_it_supports() {
     let puzzles = crate::games::puzzles();
     assert_eq!(SinglePuzzle::all().count(), puzzles.len());
     for (first, puzzle) in SinglePuzzle::all().zip(puzzles) {
@@ -57,7 +57,7 @@ fn each_puzzle_can_be_set_as_far_as_its_file_offers() {
 }
 
 #[test]
-fn each_round_gives_a_point_that_survives_a_reload_and_a_platforms_record() {
+fn each_round_earns_a_point_that_survives_reload_and_scorm_storage() {
     for id in ["puzzle-oven-fix", "puzzle-twice-fix", "puzzle-deposit-write", "puzzle-commit-fix"] {
         let (own, mut model) = (single(id), learner());
         let last = own.staging.len() - 1;
@@ -178,7 +178,7 @@ fn the_command_line_grades_a_listed_puzzle_and_prints_each_written_fix() {
 }
 
 #[test]
-fn a_round_that_does_not_fit_its_puzzle_is_refused_with_the_way_out() {
+fn unsupported_round_is_rejected_with_a_hint() {
     let text = text_of("puzzle-oven-fix");
     for (old, new, why) in [
         ("round: fix", "round: mend", "is no round"),

@@ -112,7 +112,7 @@ fn mistakes(files: &[&File], computed: &[(&str, usize, &str)]) -> Vec<String> {
 }
 
 #[test]
-fn every_stored_key_is_carried_by_a_hand_in_or_left_out_on_purpose() {
+fn every_storage_key_is_backed_up_or_explicitly_excluded() {
     let mut page = files(&["rs", "js"]);
     page.retain(|file| file.path.starts_with("src/web/") || file.path.starts_with("www/"));
     let calls: usize = page.iter().map(|file| arguments(file).len()).sum();
@@ -122,7 +122,7 @@ fn every_stored_key_is_carried_by_a_hand_in_or_left_out_on_purpose() {
 }
 
 #[test]
-fn a_new_key_is_found_however_it_is_written() {
+fn scanner_detects_unlisted_keys_in_every_call_form() {
     let count = |path: &str, text: &str| {
         mistakes(&[&File { path: path.into(), text: text.into() }], &[("name(id)", 1, "dares")]).len()
     };

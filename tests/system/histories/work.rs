@@ -22,7 +22,7 @@ fn work(shape: Shape, is_stale: bool) -> u64 {
 }
 
 #[test]
-fn a_stale_read_takes_no_more_work_than_its_good_twin() {
+fn stale_read_costs_no_more_to_check_than_a_valid_history() {
     for workload in WORKLOADS {
         for (operations, clients, keys) in [(10_000, 5, 1), (2_000, 50, 10)] {
             let shape = Shape { workload, operations, clients, keys };
@@ -48,7 +48,7 @@ fn the_work_on_registers_grows_linearly() {
 }
 
 #[test]
-fn a_key_that_is_hard_to_decide_does_not_hide_one_that_is_broken() {
+fn expensive_key_does_not_delay_finding_a_violation_on_another() {
     let mut history = History::default();
     // Concurrent writes, each with a matching read, followed by two reads whose contradiction takes an
     // exhaustive search to prove.
@@ -126,7 +126,7 @@ fn write_skew_is_found_among_thousands_of_transactions() {
 }
 
 #[test]
-fn real_time_holds_among_hundreds_of_concurrent_operations() {
+fn real_time_order_is_enforced_among_hundreds_of_concurrent_operations() {
     for (is_concurrent, is_kept) in [(true, true), (false, false)] {
         let mut history = History::default();
         let (one, two) = (history.value("1"), history.value("2"));

@@ -6,7 +6,7 @@ use lightcone::formats::{Fields, Options, import};
 use super::messages::check;
 
 #[test]
-fn lists_and_maps_that_are_no_clocks_are_left_aside() {
+fn non_clock_lists_and_maps_are_ignored() {
     check(&[
         (
             r"P0 neighbours [1, 2]
@@ -161,7 +161,7 @@ P0 recv [np.int64(2), np.int64(2)]
 }
 
 #[test]
-fn messages_and_causes_are_found_as_programs_name_them() {
+fn messages_and_causes_are_recognised_in_common_log_styles() {
     check(&[
         (
             r"n1 received id=41 from n3
@@ -276,7 +276,7 @@ Event(id=3, node='c', parent=2)
 }
 
 #[test]
-fn what_only_speaks_of_causes_is_no_log() {
+fn prose_and_source_code_are_not_mistaken_for_logs() {
     for text in [
         r#"# the order depends on the hash seed
 def f(x):
@@ -315,7 +315,7 @@ print(err)
 }
 
 #[test]
-fn the_field_of_a_message_or_of_a_cause_can_be_named() {
+fn message_and_cause_field_names_are_configurable() {
     let read = |log: &str, fields: Fields| {
         let options = Options { fields, ..Options::default() };
         import(log.as_bytes(), &options).expect("a log").executions.remove(0).trace.messages()

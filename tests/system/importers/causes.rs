@@ -26,7 +26,7 @@ fn check(log: &str, events: &[&str], arrows: &[(usize, usize)]) -> Execution {
 }
 
 #[test]
-fn sends_and_receives_share_the_name_of_their_message() {
+fn sends_and_receives_are_matched_by_message_id() {
     let all = ["ann hi", "ben hi", "ben ho", "ann ho"];
     for log in [
         r#"{"node":"ann","event":"send","message":"hi"}
@@ -50,7 +50,7 @@ fn sends_and_receives_share_the_name_of_their_message() {
 }
 
 #[test]
-fn events_name_a_parent_or_several_causes() {
+fn parent_and_cause_ids_create_causal_edges() {
     for log in [
         r#"{"id":1,"node":"a","event":"x"}
            {"id":2,"node":"b","event":"y"}
@@ -64,7 +64,7 @@ fn events_name_a_parent_or_several_causes() {
 }
 
 #[test]
-fn lines_name_causes_and_messages_as_objects_do() {
+fn message_and_cause_ids_are_recognised_in_plain_text() {
     for log in [
         "time=1 node=ann event=send msg_id=hi to=ben\ntime=2 node=ben event=recv msg_id=hi from=ann\n\
          time=3 node=ben event=send msg_id=ho to=ann\ntime=4 node=ann event=recv msg_id=ho from=ben\n",
@@ -95,7 +95,7 @@ fn lines_name_causes_and_messages_as_objects_do() {
 type Before = fn(&str, u32) -> String;
 
 #[test]
-fn hosts_are_found_behind_whatever_stands_before_a_line() {
+fn host_names_are_found_in_common_line_prefixes() {
     let all: [Before; 14] = [
         |host, _| format!("{host}-1  | "),
         |host, _| format!("{host}[812]: "),
@@ -129,7 +129,7 @@ fn hosts_are_found_behind_whatever_stands_before_a_line() {
 }
 
 #[test]
-fn messages_are_told_in_few_words() {
+fn terse_send_and_receive_lines_are_recognised() {
     for log in [
         "ann sent hi\nben received hi\n",
         "ann: send(hi)\nben: recv(hi)\n",
@@ -157,7 +157,7 @@ fn messages_are_told_in_few_words() {
 }
 
 #[test]
-fn files_may_tell_one_side_each_and_be_named_after_their_hosts() {
+fn per_host_files_are_merged_and_named_after_the_file() {
     for [one, other] in [
         ["sent hi to ben\nreceived ho from ben\n", "received hi from ann\nsent ho to ann\n"],
         ["[1, 0] hi\n[2, 2] ho\n", "[1, 1] hi\n[1, 2] ho\n"],
@@ -175,7 +175,7 @@ fn files_may_tell_one_side_each_and_be_named_after_their_hosts() {
 }
 
 #[test]
-fn clocks_that_contradict_causes_are_shown_and_not_repaired() {
+fn skewed_wall_clocks_are_preserved() {
     let log = r#"[{"traceId":"1","id":"b","parentId":"a","kind":"SERVER","name":"post","timestamp":1700000000000000,"duration":9000,
                    "localEndpoint":{"serviceName":"back"}},
                   {"traceId":"1","id":"a","kind":"CLIENT","name":"get","timestamp":1700000000060000,"duration":20000,
@@ -208,7 +208,7 @@ fn a_server_may_share_its_clients_span() {
 }
 
 #[test]
-fn instances_of_a_service_are_hosts_of_their_own() {
+fn service_instances_become_separate_hosts() {
     let resource = |instance: &str, id: &str| {
         format!(
             r#"{{"resourceSpans":[{{"resource":{{"attributes":[{{"key":"service.name","value":{{"stringValue":"shop"}}}},
@@ -225,7 +225,7 @@ fn instances_of_a_service_are_hosts_of_their_own() {
 }
 
 #[test]
-fn lamports_clocks_are_held_against_the_messages() {
+fn logged_lamport_timestamps_are_validated_against_messages() {
     let log = |received: u32| {
         format!(
             "{{\"node\":\"a\",\"event\":\"send\",\"message\":\"m\",\"clock\":4}}\n\
@@ -247,7 +247,7 @@ fn lamports_clocks_are_held_against_the_messages() {
 }
 
 #[test]
-fn what_is_missing_is_said_and_causes_that_follow_from_themselves_are_errors() {
+fn missing_causes_are_gaps_and_cycles_are_errors() {
     let part = r#"{"id":1,"node":"a","event":"x","parent":"gone"}
                   {"id":2,"node":"b","event":"y","parent":1}
                   {"node":"b","event":"receive","message":"m"}"#;
@@ -295,7 +295,7 @@ fn debugged(service: &str, spans: &[(&str, &str, &str, &str, [u32; 2])]) -> Stri
 }
 
 #[test]
-fn spans_are_read_as_opentelemetry_prints_them_for_people() {
+fn opentelemetry_console_and_debug_output_is_parsed() {
     // Spans are printed in the order in which they end.
     let printed = console("cart", "reads", "c3", "b2", 0, [30, 20])
         + &console("cart", "gives", "b2", "a1", 1, [20, 50])
@@ -314,7 +314,7 @@ fn spans_are_read_as_opentelemetry_prints_them_for_people() {
 }
 
 #[test]
-fn causes_have_the_names_that_tools_and_stores_give_them() {
+fn cause_fields_of_tracing_tools_and_event_stores_are_recognised() {
     for log in [
         // Honeycomb, Elastic, Datadog, Application Insights.
         r#"{"trace.trace_id":"t","trace.span_id":"1","service.name":"a","name":"x"}
@@ -348,7 +348,7 @@ fn causes_have_the_names_that_tools_and_stores_give_them() {
 }
 
 #[test]
-fn nodes_of_maelstrom_note_their_messages() {
+fn maelstrom_node_logs_are_parsed() {
     let one = include_str!("../../logs/maelstrom.log");
     // Maelstrom's Go library prints received messages in a different format.
     let other = "2024/05/01 10:00:00 Received {n1 n2 {\"type\":\"read\",\"msg_id\":7}}\n\
@@ -369,7 +369,7 @@ fn nodes_of_maelstrom_note_their_messages() {
 }
 
 #[test]
-fn processes_of_erlang_name_their_messages_by_serial_numbers() {
+fn erlang_seq_trace_messages_are_matched_by_serial_number() {
     for log in [
         "{seq_trace,17,{send,{0,1},<0.30.0>,<0.31.0>,hi}}\n{seq_trace,17,{'receive',{0,1},<0.30.0>,<0.31.0>,hi}}\n\
          {seq_trace,17,{send,{1,2},<0.31.0>,<0.30.0>,{ack,hi}}}\n\
@@ -388,7 +388,7 @@ fn processes_of_erlang_name_their_messages_by_serial_numbers() {
 }
 
 #[test]
-fn spans_are_found_however_deep_a_tool_lays_them() {
+fn spans_are_found_in_nested_vendor_formats() {
     for log in [
         // Google's format, in which the first span has no parent field.
         r#"{"projectId":"p","traceId":"t","spans":[
@@ -424,7 +424,7 @@ fn spans_are_found_however_deep_a_tool_lays_them() {
 }
 
 #[test]
-fn what_programs_note_of_messages_and_spans_is_read_where_it_suffices() {
+fn kafka_and_tracing_logs_parse_but_spans_without_parents_do_not() {
     for log in [
         // A Kafka message is identified by its topic, partition and offset.
         "node=a event=produced topic=t partition=0 offset=7\nnode=b event=consumed topic=t partition=0 offset=7\n",
@@ -441,7 +441,7 @@ fn what_programs_note_of_messages_and_spans_is_read_where_it_suffices() {
 }
 
 #[test]
-fn instances_that_share_a_name_are_apart_and_others_keep_theirs() {
+fn pid_is_added_only_when_host_names_collide() {
     let log = |hosts: [&str; 2], pids: [u32; 2]| {
         format!(
             "{{\"hostname\":\"{}\",\"pid\":{},\"msg\":\"x\",\"id\":\"1\"}}\n{{\"hostname\":\"{}\",\"pid\":{},\"msg\":\"y\",\"parent\":\"1\"}}\n",
@@ -454,7 +454,7 @@ fn instances_that_share_a_name_are_apart_and_others_keep_theirs() {
 }
 
 #[test]
-fn what_lies_around_a_log_is_taken_off() {
+fn wrappers_and_prefixes_around_log_entries_are_stripped() {
     for log in [
         // Prefixes added by `kubectl` and by a log collector. The pod name may be the only host name.
         "[pod/a/app] {\"event\":\"send\",\"msg_id\":\"m\"}\n[pod/b/app] {\"event\":\"receive\",\"msg_id\":\"m\"}\n",

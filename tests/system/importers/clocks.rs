@@ -32,7 +32,7 @@ fn told(import: &lightcone::formats::Import) -> String {
 }
 
 #[test]
-fn the_host_is_the_word_under_which_the_clocks_fit() {
+fn host_is_inferred_from_the_token_consistent_with_the_clocks() {
     for line in [
         "HOST VERB CLOCK",
         "HOST:VERB hello CLOCK",
@@ -61,7 +61,7 @@ fn the_host_is_the_word_under_which_the_clocks_fit() {
 }
 
 #[test]
-fn a_part_of_a_log_and_an_odd_one_have_their_hosts_too() {
+fn hosts_are_inferred_in_partial_and_unusual_logs() {
     for (log, expected) in [
         ("P0 send [1, 0]\nP0 send [2, 0]\nP0 local [3, 0]\nP0 local [4, 0]\n", "P0:4 0"),
         (
@@ -98,7 +98,7 @@ fn a_part_of_a_log_and_an_odd_one_have_their_hosts_too() {
 }
 
 #[test]
-fn of_two_clocks_in_a_line_that_is_taken_which_counts_the_events() {
+fn event_clock_is_chosen_when_a_line_has_two_clocks() {
     for log in [
         "P1 send clock [1, 0]\nP2 recv [1, 0], clock after merge [1, 1]\nP2 send clock [1, 2]\n\
          P1 recv [1, 2], clock after merge [2, 2]\n",
@@ -117,7 +117,7 @@ fn of_two_clocks_in_a_line_that_is_taken_which_counts_the_events() {
 }
 
 #[test]
-fn the_line_above_may_say_whose_the_clock_is() {
+fn host_can_come_from_a_preceding_line() {
     for clock in ["Updated vector clock: ", "    Clock: ", "\n"] {
         let log = format!(
             "Node 0: SEND → Node 1\n{clock}[1, 0]\nNode 1: RECEIVE ← Node 0\n{clock}[1, 1]\n\
@@ -135,7 +135,7 @@ fn the_line_above_may_say_whose_the_clock_is() {
 }
 
 #[test]
-fn files_are_of_a_process_each_whatever_all_lines_have_in_common() {
+fn file_name_is_the_host_when_lines_do_not_name_one() {
     for line in [
         "VERB CLOCK",
         "10:00:01 INFO VERB CLOCK",
@@ -169,7 +169,7 @@ fn files_are_of_a_process_each_whatever_all_lines_have_in_common() {
 }
 
 #[test]
-fn runs_are_told_from_lines_that_are_out_of_order() {
+fn separate_runs_are_distinguished_from_out_of_order_lines() {
     let run = exchange("HOST VERB CLOCK", ["P0", "P1"]);
     let reversed: String = run.lines().rev().map(|line| format!("{line}\n")).collect();
     assert_eq!(told(&read(&reversed)), "P0:2 P1:2 2");
@@ -181,7 +181,7 @@ fn runs_are_told_from_lines_that_are_out_of_order() {
 }
 
 #[test]
-fn clocks_that_fit_are_a_log_however_much_stands_between_them() {
+fn consistent_clocks_are_found_among_unrelated_lines() {
     let between =
         "10:00:01 P0 INFO config loaded\n10:00:01 P1 INFO cache miss\n10:00:01 P1 INFO GET /health 200\n";
     let lines = exchange("10:00:02 HOST INFO VERB CLOCK", ["P0", "P1"]);
@@ -201,21 +201,21 @@ fn processes_on_one_machine_are_told_apart_by_another_field() {
 }
 
 #[test]
-fn a_host_under_a_name_that_nobody_knows_is_asked_for() {
+fn unknown_host_field_suggests_the_fields_option() {
     let log = "{\"origin\":\"A\",\"clock\":{\"A\":1}}\n{\"origin\":\"B\",\"clock\":{\"A\":1,\"B\":1}}\n";
     let bad = import(log.as_bytes(), &Options::default()).expect_err("no known name");
     assert!(bad.0.contains("`--fields host=origin`"), "{bad}");
 }
 
 #[test]
-fn clocks_that_count_messages_alone_leave_it_to_the_messages() {
+fn clocks_that_count_only_broadcasts_fall_back_to_message_matching() {
     let log = "P0: broadcast m1 [1, 0, 0]\nP1: deliver m1 [1, 0, 0]\nP2: deliver m1 [1, 0, 0]\n\
                P1: broadcast m2 [1, 1, 0]\nP0: deliver m2 [1, 1, 0]\nP2: deliver m2 [1, 1, 0]\n";
     assert_eq!(told(&read(log)), "P0:2 P1:2 P2:2 4");
 }
 
 #[test]
-fn numbers_that_no_process_counts_are_no_log() {
+fn unrelated_number_lists_are_not_mistaken_for_clocks() {
     for log in [
         "layer conv1 output shape (3, 64)\nlayer conv2 output shape (64, 64)\nlayer fc output shape (64, 10)\n",
         "frame 1 person [12, 30, 55, 80]\nframe 2 person [13, 31, 56, 81]\nframe 3 car [14, 32, 57, 82]\n",
@@ -231,7 +231,7 @@ fn numbers_that_no_process_counts_are_no_log() {
 }
 
 #[test]
-fn what_cannot_be_read_is_a_gap_and_makes_no_other_line_wrong() {
+fn unparsable_clock_causes_no_errors_on_other_lines() {
     for log in [
         "a send [1, 0]\nb receive [1, 1]\nb send [1, x]\na receive [2, 2]\n",
         "{\"node\":\"a\",\"clock\":{\"a\":1}}\n{\"node\":\"b\",\"clock\":{\"a\":1,\"b\":1}}\n\
@@ -242,7 +242,7 @@ fn what_cannot_be_read_is_a_gap_and_makes_no_other_line_wrong() {
 }
 
 #[test]
-fn cells_that_were_merged_belong_to_the_host_above() {
+fn empty_host_cell_inherits_the_host_above() {
     let log = "Process,Event,VC\nP1,a,\"(1,0)\"\n,d,\"(2,2)\"\nP2,b,\"(1,1)\"\n,c,\"(1,2)\"\n";
     assert_eq!(told(&read(log)), "P1:2 P2:2 2");
 }

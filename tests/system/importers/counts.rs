@@ -143,7 +143,7 @@ impl Run {
 }
 
 #[test]
-fn counts_are_those_of_the_oracle() {
+fn report_statistics_match_the_oracle() {
     for (seed, hosts, events) in
         [(1, 1, 5), (2, 2, 30), (3, 3, 60), (4, 5, 90), (5, 8, 120), (6, 13, 120), (7, 40, 60)]
     {
@@ -163,7 +163,7 @@ fn counts_are_those_of_the_oracle() {
 }
 
 #[test]
-fn the_trace_has_the_same_happens_before_event_by_event() {
+fn imported_trace_preserves_happens_before_for_every_pair() {
     let run = Run::random(11, 6, 150);
     let trace = only(&run.log(Some(3))).trace;
     let causality = lightcone::analysis::Causality::of(&trace);
@@ -178,7 +178,7 @@ fn the_trace_has_the_same_happens_before_event_by_event() {
 }
 
 #[test]
-fn a_part_of_a_log_has_the_happens_before_and_the_stamps_of_the_whole() {
+fn partial_log_preserves_happens_before_and_timestamps() {
     for seed in 1..12 {
         let (part, log) = Run::random(seed, 5, 60).part(seed);
         let execution = only(&log);
@@ -204,7 +204,7 @@ fn a_part_of_a_log_has_the_happens_before_and_the_stamps_of_the_whole() {
 }
 
 #[test]
-fn clocks_that_are_run_over_a_log_agree_with_those_that_are_worked_out() {
+fn replayed_clocks_match_on_demand_timestamps() {
     let run = Run::random(8, 8, 400);
     let trace = only(&run.log(Some(2))).trace;
     let several = trace.events().filter(|&event| trace.more_causes(event).next().is_some()).count();
@@ -227,7 +227,7 @@ fn clocks_that_are_run_over_a_log_agree_with_those_that_are_worked_out() {
 }
 
 #[test]
-fn ten_thousand_events_are_counted_at_once() {
+fn ten_thousand_events_are_analysed_at_linear_cost() {
     let run = Run::random(5, 16, 10_000);
     let log = run.log(Some(9));
     let found = super::cost::bounded(log.len(), || report(&log));
@@ -238,7 +238,7 @@ fn ten_thousand_events_are_counted_at_once() {
 }
 
 #[test]
-fn any_one_wrong_number_is_one_error_on_a_line_that_explains_it() {
+fn one_wrong_clock_entry_gives_one_error_on_a_plausible_line() {
     // The extra seeds are hard cases, whose list clocks are easily assigned to the wrong hosts or split into
     // two runs.
     for seed in (0..250).chain([530, 553, 730, 1_424]) {
@@ -271,7 +271,7 @@ fn any_one_wrong_number_is_one_error_on_a_line_that_explains_it() {
 }
 
 #[test]
-fn one_wrong_number_in_a_long_log_is_one_error() {
+fn one_wrong_clock_entry_in_a_long_log_gives_one_error() {
     let run = Run::random(3, 12, 2_000);
     let host = (run.events[1_000].0 + 1) % run.hosts;
     for count in [0, 140, 9_999] {
@@ -281,7 +281,7 @@ fn one_wrong_number_in_a_long_log_is_one_error() {
 }
 
 #[test]
-fn whichever_lines_are_missing_the_rest_keeps_its_order_and_has_no_error() {
+fn missing_lines_cause_no_errors_and_preserve_causal_order() {
     // The extra seeds are hard cases, whose list clocks are easily assigned to the wrong hosts.
     for seed in (0..120).chain([519, 537, 849]) {
         let mut dice = Dice(seed);
