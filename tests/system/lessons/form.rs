@@ -1,4 +1,5 @@
-//! The form of every lesson: goals, the card at its end, fair questions, and the glossary's terms.
+//! Checks the structure of every lesson: its goals, its summary card, the fairness of its questions, and its
+//! use of glossary terms.
 
 use lightcone::app::screen;
 use lightcone::scenes::lesson::{FOLD, Glossary, Step, practice, syllabus, words};
@@ -8,13 +9,13 @@ use super::walk::{At, Sight, Walked};
 use super::{report, staged_lessons};
 use crate::course::italics;
 
-/// The most words on a lesson's card, without its sources.
+/// Maximum number of words on a lesson's summary card, excluding the sources.
 const MAX_CARD_WORDS: usize = 115;
 
-/// The most words of the sentence above the card, which is set large.
+/// Maximum number of words in the large-print sentence above a lesson's summary card.
 const MAX_SENTENCE_WORDS: usize = 30;
 
-/// The lessons that need two goals. The others need one.
+/// Space-separated IDs of the lessons that need at least two goals. Every other lesson needs at least one.
 const TWO_GOALS: &str = "fallacies thruster crossed-letters clock-sync last-write-wins two-questions real-causes ghost raft in-doubt";
 
 fn is_goal(step: &Step) -> bool {
@@ -33,7 +34,7 @@ pub fn a_lesson_opens_with_beats(Walked { staged, .. }: &Walked) -> Option<Strin
     staged.staging[0].beats.is_empty().then(|| "its first step has none".to_owned())
 }
 
-/// The first step with a program on screen, or one before it, says in its beats or prose that this is Rust.
+/// Checks that the beats or prose of a lesson mention Rust no later than the first step that shows a program.
 pub fn rust_is_announced_before_it_is_shown(sight: &Sight<'_>) -> Option<String> {
     let is_announced = || {
         let source = source(sight.at.lesson.topic.id);
@@ -140,7 +141,7 @@ fn of_the_course_every_italic_term_is_in_the_glossary_once() {
 fn of_the_course_a_term_is_explained_in_the_step_where_the_path_first_uses_it() {
     let (glossary, mut known, mut failed) = (glossary(), Vec::new(), Vec::new());
     for topic in syllabus::path_lessons() {
-        // A card may name what lies beyond the path; the tooltip explains that.
+        // Skip summary cards. They may use terms from outside the learning path, which the tooltip explains.
         for step in source(topic.id).split("\n## ").skip(1).filter(|step| !step.contains("```summary")) {
             let beats =
                 step.split("```").filter_map(|block| block.strip_prefix("beats")).flat_map(str::lines);

@@ -1,18 +1,20 @@
-//! In a frame of 760 × 450 the cards keep the rows that a step picks. `tests/browser/hall.test.mjs` has the page around them.
+//! Checks that node cards still show the rows that a step selects when the page is embedded in a 760 × 450
+//! frame. `tests/browser/hall.test.mjs` tests the rest of the page.
 
 use lightcone::app::{Model, Panel, screen};
 use lightcone::diagram::Stage;
 
 use super::walk::Sight;
 
-/// The room of the lanes in such a frame, below the header of a SCORM package, and the height that a tally takes of it.
+/// Width and height in pixels available to the lanes in a 760 × 450 frame, below the header of a SCORM
+/// package. A row of counters, if shown, takes `TALLY` pixels of the height.
 const ROOM: (f64, f64) = (494.0, 336.0);
 const TALLY: f64 = 26.0;
 
-/// The room of the lanes on a screen.
+/// Width and height in pixels available to the lanes on a full-size screen.
 const SCREEN: (f64, f64) = (1_000.0, 700.0);
 
-/// The rows in sight on the cards that the step picks, or on all cards if it picks none.
+/// Returns the visible rows of the node cards that the step selects, or of all cards if it selects none.
 fn rows(model: &Model, stage: &Stage) -> Vec<String> {
     let picked = model.guide().staging().map_or(&[][..], |it| &it.cards);
     let is_picked = |node| picked.is_empty() || picked.iter().any(|(id, _)| id == model.name(node));
@@ -34,7 +36,7 @@ pub fn a_small_frame_shows_the_rows_that_a_screen_shows(sight: &Sight<'_>) -> Ve
     let first = staged(room);
     let scale = first.scale_to_fit(room);
     let small = if scale == 1.0 { first } else { staged((room.0 / scale, room.1 / scale)) };
-    // The page asks again after each painting, and must come to rest.
+    // The page recomputes the scale after each paint, so the scale must be stable.
     assert!((small.scale_to_fit(room) - scale).abs() < 1e-9, "the scale changes again");
     let shown = rows(model, &small);
     let missing = rows(model, &staged(SCREEN)).into_iter().filter(|row| !shown.contains(row));

@@ -1,4 +1,4 @@
-//! The rules of play that are the same in every lesson.
+//! Checks the interaction conventions that all lessons share.
 
 use std::collections::BTreeSet;
 
@@ -15,10 +15,11 @@ use super::walk::{At, Sight, Stop, Walked};
 use crate::players::learner::{learner_at, wait};
 use crate::players::pictures::DESKTOP;
 
-/// The most beats that a learner watches in a row.
+/// Maximum number of consecutive beats (narrated animations) that a learner watches without interacting.
 const MAX_BEATS: usize = 4;
 
-/// The linter checks their marks.
+/// Checks that a step in which the learner fixes a program offers three or four lines of code, including the
+/// author's solution. The linter checks that each line is correctly marked as right or wrong.
 pub fn a_fix_offers_three_or_four_lines(at: At<'_>) -> Option<String> {
     let own = at.moment().own_mend()?.program();
     at.lesson.count();
@@ -28,7 +29,8 @@ pub fn a_fix_offers_three_or_four_lines(at: At<'_>) -> Option<String> {
         .then(|| "offer three or four lines in `mend choices`, with that of the `mend` block".to_owned())
 }
 
-/// A wrong line may change the whole run, and then the step's prose no longer describes the picture.
+/// Checks that choosing any wrong line of code shows a caption. A wrong line may change the whole run, so
+/// that the step's prose no longer describes the picture.
 pub fn each_offered_line_has_a_caption(at: At<'_>) -> Vec<String> {
     if at.staging.offers.is_empty() {
         return Vec::new();
@@ -43,7 +45,8 @@ pub fn each_offered_line_has_a_caption(at: At<'_>) -> Vec<String> {
     failed
 }
 
-/// A step in which the learner only watches is one more beat, unless it ends the lesson.
+/// Checks that a lesson never plays more than `MAX_BEATS` beats in a row. A step without interaction counts
+/// as one more beat, unless it ends the lesson.
 pub fn the_learner_acts_after_four_beats_at_most(Walked { staged, .. }: &Walked) -> Vec<String> {
     let (mut failed, mut watched) = (Vec::new(), 0);
     for (place, (step, staging)) in staged.lesson.steps.iter().zip(&staged.staging).enumerate() {
@@ -65,7 +68,8 @@ pub fn the_learner_acts_after_four_beats_at_most(Walked { staged, .. }: &Walked)
     failed
 }
 
-/// The step's own words decide: it asks for losses if its heading or prose says "tap" and "lose".
+/// Checks that messages show the scissors badge if and only if the step asks the learner to drop messages.
+/// Such a step is recognised by the words "tap" and "lose" in its heading or prose.
 pub fn scissors_are_on_messages_exactly_where_the_task_asks_for_losses(sight: &Sight<'_>) -> Vec<String> {
     let (model, step, trace) = (sight.model, sight.at.step, sight.model.trace());
     let words = [&step.heading, " ", &step.text].concat().to_lowercase();
@@ -79,7 +83,7 @@ pub fn scissors_are_on_messages_exactly_where_the_task_asks_for_losses(sight: &S
         Act::Drop(name) => Some(name),
         _ => None,
     });
-    // A later message of the solution may follow only from the first loss.
+    // Before the answer, check only the first dropped message: later ones may be sent only after that loss.
     let (wanted, count) = match sight.stop {
         Stop::Asked => (Badge::Lose, 1),
         _ => (Badge::BringBack, usize::MAX),
@@ -89,7 +93,8 @@ pub fn scissors_are_on_messages_exactly_where_the_task_asks_for_losses(sight: &S
     failed.chain((!tap_loses(model)).then(|| "a tap loses nothing".to_owned())).collect()
 }
 
-/// Along a shortest win, with the tool for deliveries and with that for losses.
+/// Checks that the badge on each waiting message in a puzzle matches the effect of tapping it. Tries both the
+/// deliver tool and the lose tool before each move of a shortest solution.
 pub fn a_waiting_message_wears_the_badge_of_its_tap(at: At<'_>) -> Vec<String> {
     let Some(spec) = &at.staging.puzzle else { return Vec::new() };
     let (mut failed, mut game) = (Vec::new(), Game::new(spec));
@@ -131,7 +136,7 @@ pub fn the_lab_keeps_the_cast_and_cause_of_an_answered_step(sight: &Sight<'_>) {
         seen(model, &if is_lab { model.lab_view(DESKTOP) } else { model.lesson_view(DESKTOP, false) });
     let before = lesson.recall(|kept: &mut Option<_>| kept.replace(after.clone()));
     let Some(before) = before.filter(|_| is_lab) else { return };
-    // The Lab has all switches, and so marks the effects of more faults.
+    // The Lab shows every fault switch, so it marks the effects of more faults than the lesson does.
     after.1.retain(|mark| mark.2.is_none() || before.1.contains(mark));
     assert_eq!(after, before);
     let mut texts = vec![screen::caption(model).text, screen::last_turn(model)];

@@ -1,4 +1,5 @@
-//! The path is short, its goals and those of the main lessons are done in the picture, and each step has its caption.
+//! Checks that the learning path is short, that goals on the path and in the main lessons are solved by
+//! interacting with the picture, and that each step with a run has a caption.
 
 use lightcone::diagram::instruments::{Effect, Handle};
 use lightcone::scenes::Evidence;
@@ -8,10 +9,12 @@ use lightcone::sim::{Act, Settings};
 use super::walk::{At, Sight, Stop};
 use crate::players::pictures::{DESKTOP, shown};
 
-/// The lessons beside the path in which no goal is solved from a menu.
+/// Space-separated IDs of the main lessons outside the learning path. Their goals must be solvable without a
+/// menu.
 const MAIN: &str = "timeouts herd cascade gossip ntp phone-call audit raft-votes raft-commit deposed paxos zab models pbft promises";
 
-/// The step's moment, if it is a goal of such a lesson, and neither a question nor a mend.
+/// Returns the step's `Moment` if the step is a goal in a lesson on the learning path or in `MAIN`. Returns
+/// `None` for multiple-choice questions and code fixes.
 fn goal(at: At<'_>) -> Option<&Moment> {
     let (topic, moment) = (at.lesson.topic, at.moment());
     let is_main = topic.is_on_path() || MAIN.split_whitespace().any(|main| main == topic.id);
@@ -19,7 +22,7 @@ fn goal(at: At<'_>) -> Option<&Moment> {
     (is_main && is_goal).then_some(moment)
 }
 
-/// The dials and assumptions that a goal's solution changes.
+/// Returns the names of the dials and assumptions that a goal's solution changes.
 fn changed(goal: &Moment) -> Vec<String> {
     let (own, solved) = (goal.run.settings(), goal.solution.as_ref().expect("a goal").settings());
     let dials = solved.dials.iter().filter(|(name, value)| own.dials.get(*name) != Some(value));
@@ -27,7 +30,7 @@ fn changed(goal: &Moment) -> Vec<String> {
     dials.map(|it| it.0.clone()).chain(faults.map(|it| it.0.clone())).collect()
 }
 
-/// The handles of the last goal's instrument, as it was asked.
+/// The drag handles that the most recent goal's instrument showed before the goal was solved.
 #[derive(Default)]
 struct Handles(Vec<Handle>);
 
@@ -40,20 +43,20 @@ pub fn a_goal_changes_no_setting_without_a_handle_or_buttons(sight: &Sight<'_>) 
     }
     let Handles(mut handles) = sight.at.lesson.recall(std::mem::take);
     if !sight.at.staging.aids.fuses.is_empty() {
-        // A fuse may appear only with the first move.
+        // A draggable timeout indicator may appear only after the first move.
         handles.extend_from_slice(lightcone::diagram::aids::handles(&sight.lay_out(DESKTOP).stage));
     }
     let is_dragged = |name: &String| {
         goal.drag.as_ref().is_some_and(|(_, dial)| dial == name)
             || handles.iter().any(|it| it.effect == Effect::Dial(name.clone()))
     };
-    // Up to three choices are buttons, all in sight. More would be a menu.
+    // A dial with up to three choices is shown as buttons. More choices would need a menu.
     let has_buttons = |name: &String| {
-        // Pressing the only other button takes no thought.
+        // A lone control needs three choices, since pressing the only other button would be trivial.
         let fewest = if goal.controls.len() + goal.solving_actions().len() > 1 { 2 } else { 3 };
         goal.run.find_dial(name).is_ok_and(|(_, dial)| (fewest..=3).contains(&dial.choices.len()))
     };
-    // One switch alone would take no thought either.
+    // Require several switches, since flipping the only one would be trivial too.
     let flips = lightcone::app::screen::flips(model);
     let has_switch = |name: &String| flips.len() > 2 && flips.iter().any(|flip| flip.id == name);
     changed(goal)
@@ -62,7 +65,7 @@ pub fn a_goal_changes_no_setting_without_a_handle_or_buttons(sight: &Sight<'_>) 
         .map(|name| format!("{name} has no handle"))
 }
 
-/// Whether a goal is reached in its own run with these settings.
+/// Returns whether the goal is reached when `settings` are applied to its run.
 fn is_solved_with(goal: &Moment, settings: Settings) -> bool {
     let mut run = goal.run.clone();
     run.set(settings).ok().and_then(|()| goal.until.reach(&run)).is_some_and(|reached| {
@@ -100,7 +103,7 @@ pub fn no_goal_of_the_path_is_won_by_every_last_button_or_every_switch(at: At<'_
     })
 }
 
-/// The moves that solve the lesson's goals so far, each with the id of its step.
+/// The solutions of the goals visited so far in a lesson, as (description of the solution, step ID) pairs.
 #[derive(Default)]
 struct Moves(Vec<(String, String)>);
 

@@ -1,6 +1,7 @@
-//! Every picture can be read: it has no flaw but those listed, and no message rests on a node that it only passes.
+//! Checks that every lesson picture is legible: it has no layout flaws except the known ones, and no message
+//! covers a node other than its sender or receiver.
 //!
-//! `LIGHTCONE_PICTURES=folder` writes each picture that these laws look at.
+//! Set `LIGHTCONE_PICTURES=folder` to write each checked picture to that folder.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,14 +18,16 @@ use crate::players::flaws::{Flaw, box_of, figures, flaws, ink, reaches, unsaid, 
 use crate::players::known_flaws;
 use crate::players::pictures::{SIZES, is_narrow, named, shown, sizes};
 
-/// The most labels of a picture on a screen: texts with a word, which ticks and the cells of a log or a vector are not.
+/// Maximum number of labels in a desktop-size picture. Only texts that contain a word count, which excludes
+/// axis ticks and the cells of logs and vectors.
 const MAX_LABELS: usize = 40;
 
-/// The flaws of a lesson's pictures so far, as lines of the list.
+/// The layout flaws found so far in a lesson's pictures, formatted like the lines in the list of known flaws.
 #[derive(Default)]
 struct Flaws(BTreeSet<String>);
 
-/// The law below judges them, once the lesson is walked.
+/// Records the layout flaws of the current picture at each screen size. They are compared with the list of
+/// known flaws at the end of the lesson.
 pub fn the_flaws_of_each_picture_are_collected(sight: &Sight<'_>) {
     let (model, lesson, has_run) = (sight.model, sight.at.lesson, sight.at.step.moment.is_some());
     for (place, (_, size)) in SIZES.into_iter().enumerate() {
@@ -38,7 +41,7 @@ pub fn the_flaws_of_each_picture_are_collected(sight: &Sight<'_>) {
             std::fs::write(file, svg::write(drawing, Theme::Light)).expect("the folder is there");
         }
         let mut found = flaws(drawing);
-        // The page shows a puzzle's board in place of these lanes.
+        // In a puzzle step, the page shows the puzzle's board instead of these lanes.
         found.retain(|it| it.0 == Flaw::Covered || sight.at.staging.puzzle.is_none());
         if has_run && figures(drawing).any(|figure| figure.class == "arrow" || figure.kind == "arrow") {
             found.extend(unsaid(drawing, &named(model, sight.layout(place).spotlight())));
@@ -52,8 +55,8 @@ pub fn the_flaws_of_a_lesson_are_those_listed(lesson: &Walked) -> Vec<String> {
     lesson.recall(|Flaws(all)| known_flaws::compare(lesson.topic.id, all))
 }
 
-/// The messages that lie on a node which neither sent them nor is to get them. A chip that names no message of the run
-/// may touch any node, but not with its middle.
+/// Reports each message drawn on top of a node that is neither its sender nor its receiver. A chip that
+/// belongs to no message of the run is reported only if its centre is on a node.
 fn strays(model: &Model, drawing: &Drawing) -> Vec<String> {
     let (trace, mut found) = (model.trace(), Vec::new());
     for chip in figures(drawing).filter(|figure| matches!(figure.class, "chip" | "packet")) {
@@ -115,7 +118,8 @@ fn messages_between_participants_glide_round_the_coordinator() {
     }
 }
 
-/// The walk sees only the loss that reaches the goal.
+/// Tries dropping each message in turn, because the test of all lessons covers only the drop that solves the
+/// goal.
 #[test]
 fn no_leaders_cross_whichever_message_is_lost_in_vain() {
     let asked = || crate::instruments::asked("thruster", "key-window");
@@ -131,7 +135,8 @@ fn no_leaders_cross_whichever_message_is_lost_in_vain() {
     }
 }
 
-/// The boxes of the labels whose words occur once, apart from the chips of messages under way.
+/// Returns the bounding box of each label, keyed by its text and hit target. Omits labels with duplicate keys
+/// and those of messages in flight.
 fn resting_labels(drawing: &Drawing) -> BTreeMap<String, Rect> {
     let flying = Vec::from_iter(figures(drawing).filter(|it| it.kind == "flight").filter_map(|it| it.hit));
     let mut all: BTreeMap<String, Option<Rect>> = BTreeMap::new();
@@ -142,7 +147,7 @@ fn resting_labels(drawing: &Drawing) -> BTreeMap<String, Rect> {
     all.into_iter().filter_map(|(name, area)| Some((name, area?))).collect()
 }
 
-/// A label gives way only to a mark or a card that comes to lie below it.
+/// During the animation, a label may move only if a mark or a node card would otherwise be underneath it.
 #[test]
 fn labels_keep_their_places_while_an_answer_plays() {
     let (mut jumps, mut compared) = ([Vec::new(), Vec::new()], 0);
@@ -155,7 +160,8 @@ fn labels_keep_their_places_while_an_answer_plays() {
         {
             model.update(Msg::Guide(msg));
         }
-        // At each size, with the page's cache and with a new one for each frame.
+        // Draw each size twice: with a persistent cache, as the page does, and with a new cache for each
+        // frame.
         let mut screens: [(PictureCache, BTreeMap<String, Rect>); 4] = Default::default();
         while model.is_moving() {
             for (nth, (cache, before)) in screens.iter_mut().enumerate() {

@@ -1,7 +1,8 @@
-//! The laws that every lesson keeps, and the test that walks the course with them. A new law is a function and a line here.
+//! The list of *laws* (checks that every lesson must pass), and the test that runs them on the whole course.
+//! To add a law, write a function and register it in `laws`.
 //!
-//! `LIGHTCONE_LESSONS=thruster,ghost` walks only those lessons, and `LIGHTCONE_LAWS=camera` calls only the laws with that
-//! in their names.
+//! `LIGHTCONE_LESSONS=thruster,ghost` checks only those lessons. `LIGHTCONE_LAWS=camera` runs only the laws
+//! whose names contain `camera`.
 
 use lightcone::scenes::lesson::syllabus;
 
@@ -14,13 +15,15 @@ use super::{
 };
 use crate::source::{code_of, files};
 
-/// The laws that make moves, each of which enters steps once more. Lower it when one goes, and never raise it.
+/// Maximum number of lesson checks that modify the model, each of which has to enter the steps again. Lower
+/// this limit when such a check is removed, and never raise it.
 const MAX_MOVING_LAWS: usize = 9;
 
-/// The places in `tests/system` that list the course, whatever they do with it. Lower it likewise.
+/// Maximum number of lines in `tests/system` that list the course's lessons, for any purpose. Lower this
+/// limit when such a line is removed, and never raise it.
 const MAX_COURSE_LOOPS: usize = 31;
 
-/// A line for each law.
+/// Returns all the checks that a lesson must pass. Keep each check on one line.
 #[rustfmt::skip]
 fn laws() -> Vec<Law> {
     vec![
@@ -109,7 +112,8 @@ fn every_lesson_keeps_every_law() {
     report(&failed);
 }
 
-/// The ending has only questions: no introduction, goal or card.
+/// The module's final quiz consists only of questions, so the checks for an introduction, goals and a summary
+/// card are skipped.
 #[test]
 fn the_modules_ending_keeps_the_laws_of_steps() {
     let of_lessons =
@@ -119,7 +123,8 @@ fn the_modules_ending_keeps_the_laws_of_steps() {
     report(&walk(vec![&syllabus::ENDING], &laws).breaches());
 }
 
-/// A puzzle has no run for the other laws to look at.
+/// Runs only the checks that apply to puzzles. The other lesson checks inspect a run, which a puzzle does not
+/// have.
 #[test]
 fn every_puzzle_keeps_the_laws_of_puzzles() {
     let laws = [
@@ -192,7 +197,8 @@ fn only_calls_that_list_the_course_are_counted() {
     assert_eq!(course_loops(source), [3, 4, 6]);
 }
 
-/// The numbers of the lines that call a function which lists the course.
+/// Returns the 1-based numbers of the lines in `source` that call a function which lists the course's
+/// lessons.
 fn course_loops(source: &str) -> Vec<usize> {
     const LISTS: [&str; 6] =
         ["topics()", "chosen_topics()", "core_path()", "path_lessons()", "lessons()", "staged_lessons()"];

@@ -1,4 +1,5 @@
-//! No screen shows anything of the screen before: after a learner has changed all that can be changed, it equals a fresh one.
+//! Checks that no state leaks from one screen to the next. After a learner has changed every view setting,
+//! the next screen must look as it does in a fresh session.
 
 use lightcone::app::beats::BeatMsg;
 use lightcone::app::picture::PictureCache;
@@ -18,11 +19,12 @@ use crate::players::pictures::{SIZES, staged};
 
 const PANELS: [Panel; 4] = [Panel::Table, Panel::Measures, Panel::World, Panel::TrueScale];
 
-/// What is on screen, part by part, and the picture.
+/// A snapshot of the screen: its parts as (name, text) pairs, and the picture of the run, if one is shown.
 struct Shown(Vec<(&'static str, String)>, Option<Drawing>);
 
 impl Shown {
-    /// A figure and a problem have a picture of their own, in place of the run's.
+    /// Takes a snapshot of the screen. Omits the run if the step shows a figure or a practice problem
+    /// instead.
     fn of(model: &Model) -> Self {
         let text =
             screen::step(model).map(|it| (it.phase, it.heading, it.text, it.choices, it.chosen, it.outcome));
@@ -52,7 +54,7 @@ impl Shown {
     }
 }
 
-/// Changes how the run is looked at, in every way that the keys and the Lab have.
+/// Changes every view setting that the keyboard shortcuts and the Lab offer.
 fn disarrange(model: &mut Model) {
     let looks = [
         ViewMsg::Vertical(true),
@@ -71,7 +73,8 @@ fn disarrange(model: &mut Model) {
     }
 }
 
-/// Goes backwards, since a text that follows an answer keeps that picture on purpose.
+/// Checks that each step and beat looks the same in a used session as in a fresh one. Visits the steps in
+/// reverse, because a text step deliberately keeps the picture of an answer just before it.
 pub fn no_step_or_beat_shows_anything_of_the_screen_before(walked: &Walked) -> Vec<String> {
     let (id, staged, mut found) = (walked.topic.id, &walked.staged, Vec::new());
     let mut used = learner_at(id, 0);
@@ -89,7 +92,8 @@ pub fn no_step_or_beat_shows_anything_of_the_screen_before(walked: &Walked) -> V
             walked.count();
         }
         if staged.kind(place) == StepKind::Goal {
-            // Leaves another run behind, with the step's own as its ghost.
+            // Solving the goal leaves more state that could leak: a changed run, and the original as its
+            // ghost.
             used.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Skip)));
             answer(&mut used, &staged.lesson.steps[place]);
         }

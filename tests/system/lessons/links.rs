@@ -1,7 +1,9 @@
-//! In a picture with pipes, a resting message lies on the pipe that it travelled, or names its sender.
+//! Checks pictures that draw links as pipes: a stationary message must be on the link that it travelled
+//! along, or be labelled with its sender.
 //!
-//! Pipes, discs and chips are read from the shapes, and a message's ends from the trace. The other pictures have a single
-//! link, or draw a message as an arrow or a cell; a reader has to judge those.
+//! The positions of links, nodes and messages come from the drawn shapes, and each message's sender and
+//! receiver from the trace. Other pictures have a single link, or draw messages as arrows or cells, and must
+//! be reviewed by eye.
 
 use lightcone::app::aids;
 use lightcone::base::NodeId;
@@ -14,7 +16,7 @@ use super::walk::Sight;
 use crate::players::flaws::{figures, ink};
 use crate::players::pictures::SIZES;
 
-/// A pipe as it is drawn.
+/// The geometry of a network link that is drawn as a pipe.
 struct Link {
     ends: [NodeId; 2],
     middle_line: Vec<Point>,
@@ -22,7 +24,8 @@ struct Link {
 }
 
 impl Link {
-    /// Its outline runs along one wall, and back along the other.
+    /// Recovers a link's centre line and end nodes from its drawn outline, which runs along one side of the
+    /// pipe and back along the other.
     fn read(figure: &Figure, discs: &[(NodeId, Point)]) -> Option<Self> {
         let (Shape::Path { points, .. }, _) = figure.shapes.first()? else { return None };
         let across = points.iter().zip(points.iter().rev()).take(points.len() / 2);
@@ -50,7 +53,7 @@ fn texts(figure: &Figure) -> impl Iterator<Item = &str> {
     })
 }
 
-/// The node whose disc a figure is, and its middle.
+/// Returns the node that `figure` depicts and the centre of its disc, or `None` if the figure is not a node.
 fn disc(figure: &Figure, trace: &Trace) -> Option<(NodeId, Point)> {
     let node = match (figure.class, figure.hit) {
         ("node-card", Some(Hit::Node(node))) => node,
@@ -62,14 +65,15 @@ fn disc(figure: &Figure, trace: &Trace) -> Option<(NodeId, Point)> {
     Some((node, figure.shapes.iter().find_map(ink)?.middle()))
 }
 
-/// The misplaced messages in the picture of one run.
+/// Reports the messages in one run's picture that are neither on their own link nor labelled with their
+/// sender.
 fn misplaced(sight: &Sight<'_>, picture: &[&Figure], trace: &Trace) -> Vec<String> {
     let of_class = |class: &'static str| picture.iter().filter(move |figure| figure.class == class);
     let discs = Vec::from_iter(picture.iter().filter_map(|figure| disc(figure, trace)));
     let links = Vec::from_iter(of_class("pipe").filter_map(|figure| Link::read(figure, &discs)));
     let judge = |chip: &&Figure| {
         let Some(Hit::Message(message, _)) = chip.hit else { return None };
-        // The box in front, since a batch has another behind it.
+        // Use the front box, since a batch of messages is drawn with a second box behind it.
         let boxes = chip.shapes.iter().take_while(|(shape, _)| !matches!(shape, Shape::Text { .. }));
         let (text, area) = (texts(chip).next()?, boxes.filter_map(ink).last()?);
         let ends = [trace.sender(message), trace.receiver(message)];
@@ -95,7 +99,7 @@ pub fn a_message_rests_on_its_link_or_names_its_sender(sight: &Sight<'_>) -> Vec
         if all.iter().all(|figure| figure.class != "pipe") {
             break;
         }
-        // Each twin begins with its panel.
+        // When two runs are compared, the figures of each run start with a panel of class `twin`.
         for (nth, picture) in all.split(|figure| figure.class == "twin").enumerate() {
             let other =
                 aids::twins(model).filter(|it| nth == 1 + usize::from(it.is_own_first)).map(|twins| {

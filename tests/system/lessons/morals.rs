@@ -1,6 +1,8 @@
-//! No goal is reached while its picture marks what its moral forbids, wherever its slider stands.
+//! Checks that no goal is reached, at any slider position, while the picture marks a failure that the step
+//! teaches the learner to avoid.
 //!
-//! No program reads a moral. The author's solution stands in for it, and so does a claim that the goal wants to hold.
+//! A test cannot read the author's intent from the prose. It relies on the author's solution, and on any
+//! claim that the goal requires to hold.
 
 use std::collections::BTreeSet;
 
@@ -15,7 +17,8 @@ use super::walk::Sight;
 use crate::players::learner::{answer, learner_at, wait};
 use crate::players::pictures::{SIZES, staged};
 
-/// The classes of the figures with red words, and whether an event is marked as a failure.
+/// Returns the classes of the figures that contain red text, plus `"failure"` if an event is marked as a
+/// failure.
 fn marks(model: &Model) -> BTreeSet<&'static str> {
     let instrument = PictureCache::default().instrument_with_strip(model, SIZES[0].0);
     let drawing = instrument.unwrap_or_else(|| staged(model, SIZES[0].0).draw());
@@ -33,7 +36,8 @@ fn failure(model: &Model) -> Option<String> {
     model.broken().into_iter().find(Broken::is_failure).map(|mark| mark.says)
 }
 
-/// A goal that also asks for a breach is exempt: there the mark is the point.
+/// Checks that no failure is marked after solving a goal that requires a claim to hold. Goals that also
+/// require a claim to be violated are exempt, because their failure is intended.
 pub fn a_goal_that_keeps_a_claim_is_reached_without_a_failure(sight: &Sight<'_>) -> Option<String> {
     let moment = sight.at.moment();
     let wants = |verdict: bool| {

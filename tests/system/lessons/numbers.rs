@@ -1,7 +1,8 @@
-//! A number that an author types into a sentence about the run must have a source in that run.
+//! Checks that every literal number in a sentence about a run is backed by that run.
 //!
-//! The sentences are beats, captions, replies and an answer's heading. Other prose also states general facts, so there only a
-//! count of labelled events is checked: "19 pulls". The law compares values. Whether both mean the same thing takes a reader.
+//! This covers beats, captions, feedback on answers and the heading of an answered step. Other prose also
+//! states general facts, so there only counts of labelled events, such as "19 pulls", are checked. The check
+//! only compares values: it cannot tell whether two equal numbers refer to the same thing.
 
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
@@ -12,14 +13,15 @@ use lightcone::diagram::shape::Shape;
 use super::walk::{Sight, Stop};
 use crate::players::learner::lesson_path;
 
-/// From three on: "one" and "two" mostly stand for "a" and "both".
+/// The number words that are checked. "One" and "two" are omitted, because they usually just mean "a" and
+/// "both".
 const NUMERALS: [&str; 10] =
     ["three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve"];
 
-/// The keys whose values make the run, or are checked against it.
+/// The keys in a lesson file whose values configure the run or are checked against it.
 const CHECKED_KEYS: [&str; 6] = ["shows", "set", "answer", "solved by", "until", "before"];
 
-/// The text without what stands between these brackets.
+/// Returns `text` with each span from `open` to `close` replaced by a space.
 fn without(text: &str, open: char, close: char) -> String {
     let mut parts = text.split(open);
     let first = parts.next().into_iter();
@@ -27,7 +29,7 @@ fn without(text: &str, open: char, close: char) -> String {
     Vec::from_iter(first.chain(rest)).join(" ")
 }
 
-/// Each number of a text in digits, with the word behind it.
+/// Returns each number in `text`, normalised to digits, with the word that follows it.
 fn counts(text: &str) -> Vec<(String, &str)> {
     let words = text.split(|letter: char| !letter.is_alphanumeric() && !".,".contains(letter));
     let words = Vec::from_iter(words.map(|word| word.trim_matches(['.', ','])).filter(|it| !it.is_empty()));
@@ -45,17 +47,18 @@ fn numbers(text: &str) -> impl Iterator<Item = String> {
     counts(text).into_iter().map(|(number, _)| number)
 }
 
-/// The numbers in a step's source.
+/// The numbers that occur in the Markdown source of a lesson step.
 #[derive(Default)]
 struct Written {
-    /// Those in sentences, outside measures.
+    /// The literal numbers in the step's sentences, outside `{...}` placeholders.
     typed: BTreeSet<String>,
-    /// Those in facts about this run, and in its settings.
+    /// The numbers in the step's settings and in its assertions about its own run.
     checked: BTreeSet<String>,
 }
 
 impl Written {
-    /// At a beat, only its own facts and those of earlier beats have been checked.
+    /// Collects the numbers in a step's source. If `beat` is given, only the step's settings and the
+    /// assertions up to and including that beat count as checked.
     fn of(source: &str, beat: Option<usize>) -> Self {
         let (mut written, mut block, mut beats) = (Self::default(), "", 0);
         for line in source.lines() {
@@ -85,7 +88,8 @@ impl Written {
     }
 }
 
-/// The numbers that the picture takes from the run: those of its texts but for a scale's, and how many nodes there are.
+/// Returns the numbers that the picture shows about the run: the node count, and every number in a text other
+/// than an axis label.
 fn drawn(sight: &Sight<'_>) -> BTreeSet<String> {
     let (drawing, mut all) = (sight.painted(0), BTreeSet::from([sight.model.trace().nodes().to_string()]));
     for figure in drawing.layers.iter().flatten().filter(|it| !matches!(it.class, "axis" | "tick")) {
@@ -111,7 +115,7 @@ pub fn a_number_in_a_sentence_is_computed_drawn_or_checked(sight: &Sight<'_>) ->
         let mut sentences = vec![screen::caption(model).text];
         sentences.extend((step.heading != at.step.heading).then_some(step.heading));
         if let Some(outcome) = step.outcome {
-            // A reply may quote the wrong answer.
+            // The feedback may quote a number from the learner's wrong answer.
             written.checked.extend(numbers(&outcome.said).filter(|_| !outcome.is_right));
             sentences.push(outcome.reply);
         }

@@ -1,4 +1,5 @@
-//! At one width, time keeps its direction through a lesson, and two nodes keep their sides in each kind of picture.
+//! Checks that, at a given screen width, the time axis keeps its direction throughout a lesson, and nodes
+//! keep their relative positions in each kind of picture.
 
 use std::collections::BTreeMap;
 
@@ -13,24 +14,27 @@ use lightcone_course::lesson::practice::Origin;
 use super::walk::{At, Sight, Stop};
 use crate::players::pictures::SIZES;
 
-/// Two nodes are level along an axis if they are apart on it by less than this share of their distance.
+/// Alignment tolerance. Two nodes count as aligned on an axis if their offset along it is at most this
+/// fraction of the distance between them.
 const LEVEL: f64 = 0.3;
 
-/// On which side of a node another one is, across and down: -1, 1, or 0 where they are level.
+/// The direction from one node to another, as the signs of the x and y offsets: -1, 1, or 0 if the nodes are
+/// aligned.
 type Side = [i8; 2];
 
-/// What a lesson's pictures have shown at one size, each with the stop that showed it first.
+/// The orientations seen so far in a lesson's pictures at one screen size, and where each first appeared.
 #[derive(Default)]
 struct Seen {
     runs_down: Option<(bool, String)>,
-    /// By the kind of picture and the names of two nodes, and then by their side and the number of nodes.
+    /// Where in the lesson each relative position of two nodes first appeared. The outer key is the kind of
+    /// picture and the two node names. The inner key is the relative position and the picture's node count.
     sides: BTreeMap<[String; 3], BTreeMap<(Side, usize), String>>,
 }
 
-/// How one picture is arranged.
+/// The direction of the time axis and the positions of the nodes in one picture.
 struct Orientation {
     kind: String,
-    /// Whether time runs down, if it is an axis.
+    /// Whether the time axis is vertical, or `None` if there is no time axis to check.
     runs_down: Option<bool>,
     places: BTreeMap<String, Point>,
 }
@@ -57,13 +61,14 @@ fn orientation(sight: &Sight<'_>, size: usize) -> Orientation {
         let lanes = picture.lanes.iter();
         let places = lanes.map(|it| (model.trace().shown_name(it.node).to_owned(), Point::new(0.0, it.y)));
         let runs_down = picture.frame.is_vertical && aids::twins(model).is_none();
-        // Lanes that the learner chooses in place of an instrument take the direction with more room.
+        // Lanes that the learner opens instead of an instrument are exempt: they use the direction with more
+        // space.
         ("Lanes".to_owned(), (sight.stop != Stop::Lanes).then_some(runs_down), places.collect())
     };
     Orientation { kind, runs_down, places }
 }
 
-/// The lanes of a step's figure or of its problem's, from the top.
+/// Returns the lane names of the step's figure or practice problem, from top to bottom.
 fn lanes_of_figure(at: At<'_>) -> Vec<&str> {
     if let Some(Origin::Drawn { source, .. }) = at.staging.problem.as_ref().map(|problem| &problem.origin) {
         let lists = source.lines().filter_map(|line| line.strip_prefix("lanes "));
@@ -73,12 +78,13 @@ fn lanes_of_figure(at: At<'_>) -> Vec<&str> {
     NodeId::first(figure.trace.nodes()).map(|node| figure.trace.shown_name(node)).collect()
 }
 
-/// Where each node's name stands: on its own figure, or else at the only place that has it. Of twins, the upper one counts.
+/// Returns the position at which each node's name is drawn. Prefers the name on the node's own figure, and
+/// falls back to a name that occurs only once. If two runs are compared, only the upper one is searched.
 fn places(model: &Model, drawing: &Drawing) -> BTreeMap<String, Point> {
     let bottom = if aids::twins(model).is_some() { drawing.height / 2.0 } else { drawing.height };
     let has_discs = drawing.layers.iter().flatten().any(|figure| figure.class == "node-card");
     let trace = model.trace();
-    // These satellites move along their orbit when they commit, which is the picture's subject.
+    // This scene deliberately moves its satellites along their orbit when they commit.
     if model.scene().id == "in-doubt" && trace.events().any(|it| trace.kind(it) == EventKind::Decide) {
         return BTreeMap::new();
     }
@@ -102,7 +108,8 @@ fn side(from: Point, to: Point) -> Side {
     [to.x - from.x, to.y - from.y].map(|by| i8::from(by > least) - i8::from(by < -least))
 }
 
-/// Whether two nodes have changed sides, or a row has become a column. A ring of another size must turn some pairs.
+/// Returns whether two nodes have swapped sides or rotated by a quarter turn. A quarter turn is allowed if
+/// the node count has changed, because resizing a ring of nodes must rotate some pairs.
 fn is_flipped(old: Side, new: Side, are_as_many: bool) -> bool {
     old != new && old[0] * new[0] + old[1] * new[1] < i8::from(are_as_many)
 }

@@ -1,4 +1,5 @@
-//! Every lesson on paper: the worksheet has all that is needed and no answer, and the key has all answers.
+//! Checks the printed form of every lesson. The worksheet must be complete but contain no answers, and the
+//! answer key must contain all of them.
 
 use lightcone::app::Told;
 use lightcone::app::paper::{self, Print, PrintedStep, Task};
@@ -19,17 +20,17 @@ pub fn no_worksheet_holds_an_answer_and_every_key_holds_them_all(
         assert_eq!((code, line.text.matches('<').count()), (format!("<code>{}</code>", offer.code), 2));
     }
 
-    // Paper cannot be unfolded.
+    // Collapsible sections must be printed expanded.
     assert_eq!(key.text.contains("<details open"), step.text.contains("<details"));
     assert_eq!(key.task, None);
-    // Only the sentences about gestures are left out.
+    // Printing omits only the sentences about gestures.
     let (given, kept) = (words(&step.text), words(&key.text));
     let has_gesture = ["Tap ", "Drag ", "Press "].iter().any(|it| step.text.contains(it));
-    // A problem adds its instruction, and a puzzle its rules.
+    // A practice problem appends its instruction, and a puzzle appends its rules.
     let is_problem = staging.problem.is_some() || staging.puzzle.is_some();
     assert!(has_gesture || given == kept || is_problem && kept.starts_with(&given));
     assert_eq!([gestures(sheet), gestures(key)].concat(), [""; 0]);
-    // Only the lines for a summary share a page with the step before.
+    // Only the blank lines for writing a summary share a page with the previous step.
     let is_blank = sheet.text.is_empty() && sheet.picture.is_empty() && sheet.heading == "Summary";
     assert_eq!(sheet.starts_page, place > 0 && !is_blank);
     let marks: Vec<_> = key.choices.iter().map(|it| (it.is_marked, it.reply.is_empty())).collect();
@@ -50,13 +51,14 @@ pub fn no_worksheet_holds_an_answer_and_every_key_holds_them_all(
     }
 }
 
-/// The words of some HTML or SVG, in small letters.
+/// Returns the words in the text content of HTML or SVG, in lower case.
 fn words(html: &str) -> Vec<String> {
     let texts = html.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text));
     texts.flat_map(|text| text.split(|it: char| !it.is_alphabetic())).map(str::to_lowercase).collect()
 }
 
-/// Where a printed step asks for what only a screen can do.
+/// Returns the texts of a printed step that mention a gesture or control which needs a screen, such as "tap"
+/// or "slider".
 fn gestures(step: &PrintedStep) -> Vec<String> {
     const GESTURES: &str =
         "tap taps tapping drag dragging press pressing click clicking hover scroll button slider menu editor";
@@ -68,7 +70,7 @@ fn gestures(step: &PrintedStep) -> Vec<String> {
 
 pub fn the_sheets_have_every_line_of_a_program(lesson: &Walked) {
     let file = std::fs::read_to_string(crate::course::lesson_path(lesson.topic.id)).expect("a lesson");
-    // A puzzle's sheet has its rules instead.
+    // A puzzle's worksheet prints the rules instead of the program.
     let steps = file.split("\n## ").filter(|step| !step.contains("```puzzle\n"));
     let blocks =
         steps.flat_map(|it| it.split("```program\n").skip(1)).filter_map(|it| it.split("```").next());
@@ -76,7 +78,7 @@ pub fn the_sheets_have_every_line_of_a_program(lesson: &Walked) {
     if wanted.is_empty() {
         return;
     }
-    // Every line of every step's program has been printed by then, and a later solution has not.
+    // Each step's whole program must be printed on or before that step, without revealing a later solution.
     let (staged, mut seen) = (&lesson.staged, Vec::new());
     for (place, (step, id)) in staged.lesson.steps.iter().zip(staged.ids.all()).enumerate() {
         let [sheet, _] = lesson.printed(place);

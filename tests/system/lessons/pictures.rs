@@ -1,4 +1,5 @@
-//! The picture of each step, as the page lays it out: its point is in sight, and nothing covers or contradicts it.
+//! Checks each step's picture as the page lays it out: the key event is visible, and nothing covers or
+//! contradicts it.
 
 use lightcone::app::picture::PictureKind;
 use lightcone::app::{LessonMsg, Model, Msg, NetworkMsg, Selection, screen};
@@ -17,12 +18,13 @@ pub use crate::players::learner::{answered, learner, wait};
 pub use crate::players::pictures::staged;
 use crate::players::pictures::{SIZES, shown};
 
-/// What the page paints for the step: of this size, with time running down where it is narrow.
+/// Returns the picture that the page draws for the current step at `size`. Time runs downwards on narrow
+/// screens.
 fn painted(model: &Model, size: (f64, f64)) -> Picture {
     staged(model, size).picture
 }
 
-/// From where to where a text reaches on the screen: left, right, top, bottom.
+/// Returns a label's bounding box in screen coordinates, as `[left, right, top, bottom]`.
 fn box_of(picture: &Picture, label: &Label) -> [f64; 4] {
     let (width, size, at) =
         (label.font.width(&label.text), label.font.size(), picture.frame.turned(label.at));
@@ -30,18 +32,18 @@ fn box_of(picture: &Picture, label: &Label) -> [f64; 4] {
     [left, left + width, at.y - 0.7 * size, at.y]
 }
 
-/// The same for a band.
+/// Returns a band's bounding box in screen coordinates, as `[left, right, top, bottom]`.
 fn box_of_band(picture: &Picture, band: &Band) -> [f64; 4] {
     let far = Point { x: band.at.x + band.width, y: band.at.y + band.height };
     let [near, far] = [band.at, far].map(|corner| picture.frame.turned(corner));
     [near.x, far.x, near.y, far.y]
 }
 
-/// The picture on the smallest phones, in its own pixels.
+/// Width and height of the picture on the smallest phones, in the picture's own pixels.
 const NARROW: (f64, f64) = (292.0, 330.0);
 
-/// What is wrong with where the parts of a picture stand: marks and bands belong inside, and no text lies on an event
-/// that the step points at.
+/// Reports layout errors: events or bands outside the picture, callouts without a label, and labels that
+/// cover `point`, the step's key event.
 fn misplaced(picture: &Picture, point: Option<EventId>) -> Vec<String> {
     let (width, height) = match picture.frame.is_vertical {
         true => (picture.frame.height, picture.frame.width),
@@ -77,10 +79,10 @@ fn misplaced(picture: &Picture, point: Option<EventId>) -> Vec<String> {
     wrong
 }
 
-/// The events that do not stand in their true order.
+/// Reports events that are drawn out of order on a true-time axis.
 fn mistaken(picture: &Picture, trace: &Trace) -> Vec<String> {
     let mut wrong = Vec::new();
-    // The dots are in the order of the trace, which is that of true time.
+    // The dots are in trace order, so they are sorted by true time.
     for pair in picture.dots.windows(2).filter(|_| picture.frame.axis == Axis::TrueTime) {
         let (one, next) = (&pair[0], &pair[1]);
         if trace.at(one.event).cmp(&trace.at(next.event)) != one.at.x.total_cmp(&next.at.x) {
@@ -90,7 +92,7 @@ fn mistaken(picture: &Picture, trace: &Trace) -> Vec<String> {
     wrong
 }
 
-/// A learner at a step of a lesson.
+/// Opens `lesson` at the step `id`, and returns the model and that step.
 fn at_step(lesson: &str, id: &str) -> (Model, Step) {
     let mut model = learner(lesson);
     model.update(Msg::Guide(LessonMsg::Step(crate::course::place(lesson, id))));
@@ -138,7 +140,7 @@ fn whichever_switches_solve_a_task_its_callout_is_in_sight() {
         let flips = step.moment.expect("a run").flips;
         show_lanes(&mut model);
         let (mut broken, mut solved) = (0_u32, 0);
-        // In this order each set of switches is one flip from the one before.
+        // Visit the switch combinations in Gray code order, so that each needs only one flip.
         for switch in (1..1_u32 << flips.len()).map(u32::trailing_zeros) {
             broken ^= 1 << switch;
             model.update(Msg::Assume(flips[switch as usize].0.to_owned(), broken >> switch & 1 == 0));
@@ -156,7 +158,7 @@ fn whichever_switches_solve_a_task_its_callout_is_in_sight() {
     }
 }
 
-/// For people: `LIGHTCONE_PICTURES=folder` writes each picture there as an SVG file.
+/// Writes each picture as an SVG file for manual review, if `LIGHTCONE_PICTURES` is set to a folder.
 pub fn write_for_people(sight: &Sight<'_>) {
     let Ok(folder) = std::env::var("LIGHTCONE_PICTURES") else { return };
     let when = if sight.stop == Stop::Asked { 'a' } else { 'b' };
@@ -173,13 +175,13 @@ pub fn the_point_of_each_step_lies_in_its_picture(sight: &Sight<'_>) -> Vec<Stri
         Selection::Event(event) => Some(event),
         _ => None,
     };
-    // A claim about the whole run is decided by no event of a lane.
+    // A chart illustrates a claim about the whole run, so no single event on a lane decides it.
     let point = selected.or_else(|| model.guide().decides.filter(|_| moment.look.chart.is_none()));
     let mut failed = sight.at_each_size(|layout| {
         let (stage, picture, mut wrong) = (&layout.stage, &layout.stage.picture, Vec::new());
         let mut says = |what: &str| wrong.push(what.to_owned());
         misplaced(picture, point).iter().for_each(|what| says(what));
-        // A callout stands above all else, though never on an event that the step points at.
+        // A callout may cover other events, but never one that the step highlights.
         let pointed = |what: &String| {
             let mut dots = picture.dots.iter().filter(|dot| {
                 Some(dot.event) == point || picture.breaches.iter().any(|it| it.event == dot.event)
@@ -196,7 +198,7 @@ pub fn the_point_of_each_step_lies_in_its_picture(sight: &Sight<'_>) -> Vec<Stri
             .iter()
             .filter(|it| pointed(it) || !under_callout(it))
             .for_each(|what| says(what));
-        // The list of flaws has the lanes of all other steps.
+        // The lanes of all other steps are already checked against the list of known flaws.
         if matches!(PictureKind::of(model), PictureKind::Instrument | PictureKind::Chart) {
             let is_gross = |it: &&Found| matches!(it.0, Flaw::Covered | Flaw::Outside | Flaw::Astray);
             flaws(layout.drawing()).iter().filter(is_gross).for_each(|it| says(&it.to_string()));
@@ -212,7 +214,8 @@ pub fn the_point_of_each_step_lies_in_its_picture(sight: &Sight<'_>) -> Vec<Stri
             }
         }
         let dot = picture.dots.iter().find(|dot| Some(dot.event) == point);
-        // On a phone it may share a mark with others of its instant, which bears their number.
+        // On a phone, the key event may be merged with simultaneous events into one mark that shows their
+        // count.
         let is_in_pile = picture.blocks.iter().any(|block| {
             point.is_some_and(|point| {
                 (block.first..=block.last).contains(&point) && model.trace().node(point) == block.node
@@ -246,7 +249,7 @@ pub fn the_point_of_each_step_lies_in_its_picture(sight: &Sight<'_>) -> Vec<Stri
             }
         }
     }
-    // The narrowest page: all lanes that the step is about are in sight there, with room for their marks.
+    // Even the narrowest page must show all of the step's lanes, with space for their marks.
     let narrow = sight.lay_out(NARROW).stage.picture;
     if let Some(lane) = narrow.lanes.iter().find(|lane| lane.y > narrow.frame.height - 12.0) {
         failed.push(format!("{} is out of sight on a phone", lane.text));
@@ -261,7 +264,7 @@ pub fn no_question_is_asked_over_an_empty_picture(sight: &Sight<'_>) -> Vec<Stri
     let (model, picture) = (sight.model, sight.lay_out(NARROW).stage.picture);
     let mut wrong = false_arrivals(model, &picture);
     let has_no_event = picture.dots.is_empty() && picture.blocks.is_empty();
-    // An instrument may show a state from before the window.
+    // An instrument may show state from before the visible time window.
     let is_empty =
         has_no_event && model.instrument().is_none_or(|_| shown(model, NARROW).twin.rows.is_empty());
     if is_empty && screen::charted(model).is_none() {
@@ -291,7 +294,7 @@ fn a_tap_loses_a_message_and_a_second_brings_it_back() {
     model.update(Msg::Network(NetworkMsg::Toggle(name)));
     assert_eq!(model.trace().hash(), before);
 
-    // A drag replaces its own delay, and adds nothing up.
+    // A second drag replaces the previous delay instead of adding to it.
     let arrival = |model: &Model| {
         model
             .trace()

@@ -1,4 +1,5 @@
-//! No point stands beside a failing caption: not after a wrong answer, a wrong move, or a drag that overshoots.
+//! Checks that no point is awarded while the caption reports a failure, whether after a wrong answer, a wrong
+//! move or a drag that overshoots.
 
 use lightcone::app::beats::BeatMsg;
 use lightcone::app::{HandMsg, LessonMsg, Model, Msg, NetworkMsg, Phase, drag, screen};
@@ -8,13 +9,14 @@ use lightcone::sim::Act;
 use super::walk::{At, Sight};
 use crate::players::learner::{answer, learner_at, wait};
 
-/// How many of a goal's first messages are lost, each in a try of its own.
+/// Maximum number of messages to try dropping, counted from the start of a goal's run. Each attempt drops
+/// one.
 const MAX_LOST: usize = 3;
 
-/// Messages that are sent one after the other, and whether the pointer is held meanwhile.
+/// One attempt at a goal: the UI messages to send in order, and whether they are part of a drag.
 type Try = (Vec<Msg>, bool);
 
-/// Whether the step counts: in the grade, or for the bar of steps and Next.
+/// Returns whether the step counts as completed in the grade, in the progress bar, or for the *Next* button.
 fn has_point(model: &Model, at: At<'_>) -> bool {
     let view = screen::step(model).expect("a step");
     model.guide().progress.has_point(model.lesson_id(), at.id()) || view.done[at.place] || view.next.is_some()
@@ -29,7 +31,8 @@ pub fn a_wrong_answer_has_no_point_and_is_not_offered_again(sight: &Sight<'_>) -
         .then(|| format!("point: {has_point}, answers: {:?}", view.choices))
 }
 
-/// Each slider dragged through its solution to either end, each choice and switch, each first message lost, and each node tapped.
+/// Returns the attempts to make at a goal: dragging each slider past the solution to either end, trying each
+/// choice and switch, dropping each of the first few messages, and tapping each node.
 fn tries(model: &Model, at: At<'_>) -> Vec<Try> {
     let (moment, trace, mut all) = (at.moment(), model.trace(), Vec::new());
     let solved = moment.solution.as_ref().expect("a goal").all_settings();
@@ -65,7 +68,8 @@ fn tries(model: &Model, at: At<'_>) -> Vec<Try> {
     all
 }
 
-/// A caption fails if the step shows it over a miss.
+/// Checks that failed attempts at a goal earn no point, and that an attempt which earns the point never shows
+/// the caption of a failed attempt.
 pub fn no_point_stands_beside_a_failing_caption(at: At<'_>) -> Vec<String> {
     if !at.lesson.staged.kind(at.place).is_goal() || !at.step.choices.is_empty() {
         return Vec::new();

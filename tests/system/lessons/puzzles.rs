@@ -1,4 +1,4 @@
-//! The laws of the built-in puzzles as lessons. `tests/system/puzzles.rs` has those of the puzzles themselves.
+//! Checks the built-in puzzles as lessons. `tests/system/puzzles.rs` tests the puzzles themselves.
 
 use lightcone::app::hand_in::{Gradebook, HandIn, Outcome};
 use lightcone::app::paper::Task;
