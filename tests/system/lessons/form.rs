@@ -94,7 +94,7 @@ pub fn every_lesson_ends_on_its_card(Walked { staged, .. }: &Walked) -> Vec<Stri
 }
 
 #[test]
-fn of_the_course_the_gloomy_answer_is_not_usually_the_right_one() {
+fn negative_answers_are_correct_less_than_half_of_the_time() {
     const GLOOMY: [&str; 10] =
         ["no", "not", "nothing", "nobody", "none", "neither", "never", "can't", "cannot", "doesn't"];
     let is_gloomy = |html: &str| {
@@ -121,7 +121,7 @@ fn source(id: &str) -> String {
 }
 
 #[test]
-fn of_the_course_every_italic_term_is_in_the_glossary_once() {
+fn every_italic_term_is_in_the_glossary_exactly_once() {
     let (glossary, mut failed) = (glossary(), Vec::new());
     for topic in syllabus::topics() {
         for term in italics(&source(topic.id)) {
@@ -138,7 +138,7 @@ fn of_the_course_every_italic_term_is_in_the_glossary_once() {
 }
 
 #[test]
-fn of_the_course_a_term_is_explained_in_the_step_where_the_path_first_uses_it() {
+fn glossary_terms_are_explained_at_first_use_on_the_learning_path() {
     let (glossary, mut known, mut failed) = (glossary(), Vec::new(), Vec::new());
     for topic in syllabus::path_lessons() {
         // Skip summary cards. They may use terms from outside the learning path, which the tooltip explains.

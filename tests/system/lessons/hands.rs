@@ -127,7 +127,7 @@ pub fn each_step_with_a_run_has_a_caption(at: At<'_>) -> Option<String> {
 }
 
 #[test]
-fn the_path_has_at_most_seven_steps_a_lesson_and_the_module_80_in_all() {
+fn path_lessons_have_at_most_7_steps_and_the_core_module_at_most_80() {
     let lessons = syllabus::path_lessons().map(|it| (it, crate::course::lesson(it.id).ids.all().len()));
     let mut module = Vec::new();
     for (topic, steps) in lessons {

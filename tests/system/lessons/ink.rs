@@ -97,7 +97,7 @@ pub fn no_picture_is_buried_under_labels(sight: &Sight<'_>) -> Option<String> {
 }
 
 #[test]
-fn messages_between_participants_glide_round_the_coordinator() {
+fn messages_between_participants_move_smoothly_around_the_coordinator() {
     for (size, name) in SIZES {
         let (mut model, mut moves) = (crate::instruments::asked("in-doubt", "trap"), 0);
         model.update(Msg::Guide(LessonMsg::Calm(false)));
@@ -121,7 +121,7 @@ fn messages_between_participants_glide_round_the_coordinator() {
 /// Tries dropping each message in turn, because the test of all lessons covers only the drop that solves the
 /// goal.
 #[test]
-fn no_leaders_cross_whichever_message_is_lost_in_vain() {
+fn label_leader_lines_do_not_cross_whichever_message_is_dropped() {
     let asked = || crate::instruments::asked("thruster", "key-window");
     let first = asked();
     for name in first.trace().message_ids().map(|message| first.trace().message_ref(message, 0)) {
@@ -149,7 +149,7 @@ fn resting_labels(drawing: &Drawing) -> BTreeMap<String, Rect> {
 
 /// During the animation, a label may move only if a mark or a node card would otherwise be underneath it.
 #[test]
-fn labels_keep_their_places_while_an_answer_plays() {
+fn labels_do_not_jump_during_the_answer_animation() {
     let (mut jumps, mut compared) = ([Vec::new(), Vec::new()], 0);
     for (lesson, id) in
         [("thruster", "retry"), ("thruster", "keys"), ("crossed-letters", "chain"), ("code-review", "third")]

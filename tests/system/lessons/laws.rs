@@ -115,7 +115,7 @@ fn every_lesson_keeps_every_law() {
 /// The module's final quiz consists only of questions, so the checks for an introduction, goals and a summary
 /// card are skipped.
 #[test]
-fn the_modules_ending_keeps_the_laws_of_steps() {
+fn final_quiz_passes_the_checks_for_lesson_steps() {
     let of_lessons =
         ["a_lesson_opens_with_beats", "every_lesson_ends_on_its_card", "every_lesson_has_its_goals"];
     let mut laws = laws();
@@ -126,7 +126,7 @@ fn the_modules_ending_keeps_the_laws_of_steps() {
 /// Runs only the checks that apply to puzzles. The other lesson checks inspect a run, which a puzzle does not
 /// have.
 #[test]
-fn every_puzzle_keeps_the_laws_of_puzzles() {
+fn every_puzzle_passes_the_puzzle_checks() {
     let laws = [
         Law::of_lesson(puzzles::the_syllabus_has_the_title_steps_and_minutes),
         Law::of_step(grammar::a_waiting_message_wears_the_badge_of_its_tap),
@@ -138,7 +138,7 @@ fn every_puzzle_keeps_the_laws_of_puzzles() {
 }
 
 #[test]
-fn each_breach_names_its_law_lesson_and_step_and_a_panic_hides_no_other() {
+fn violations_name_their_check_and_step_even_if_another_check_panics() {
     fn panics(visit: &mut Visit<'_>) {
         assert!(visit.answered().guide().step_id() != "silence", "broken");
     }
@@ -172,7 +172,7 @@ fn each_breach_names_its_law_lesson_and_step_and_a_panic_hides_no_other() {
 }
 
 #[test]
-fn the_course_gains_no_walks() {
+fn number_of_test_passes_over_the_course_stays_within_limits() {
     let moving = laws().iter().filter(|law| law.makes_moves()).count();
     assert!(
         moving <= MAX_MOVING_LAWS,
@@ -191,7 +191,7 @@ fn the_course_gains_no_walks() {
 }
 
 #[test]
-fn only_calls_that_list_the_course_are_counted() {
+fn course_loops_counts_only_calls_that_list_lessons() {
     let source = "fn lessons() {}\n// syllabus::topics()\nfor topic in syllabus::topics() {}\n\
                   lessons().map(play);\nprogress.lessons();\nsuper::staged_lessons();";
     assert_eq!(course_loops(source), [3, 4, 6]);

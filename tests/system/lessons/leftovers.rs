@@ -102,7 +102,7 @@ pub fn no_step_or_beat_shows_anything_of_the_screen_before(walked: &Walked) -> V
 }
 
 #[test]
-fn the_sandbox_the_lab_the_cluster_and_a_lesson_show_nothing_of_the_screen_before() {
+fn no_state_leaks_between_sandbox_lab_cluster_and_lessons() {
     fn show(model: &mut Model, is_guided: bool) {
         model.update(Msg::Guide(LessonMsg::Calm(true)));
         model.update(Msg::Guide(LessonMsg::Show(is_guided)));

@@ -139,7 +139,7 @@ pub fn a_number_in_a_sentence_is_computed_drawn_or_checked(sight: &Sight<'_>) ->
 }
 
 #[test]
-fn a_fact_checks_a_number_only_for_its_own_run_and_from_its_beat_on() {
+fn assertion_backs_a_number_only_in_its_run_and_from_its_beat_onwards() {
     let source = "```beats\nFour know.\nNow 1,500 do.\n  shows: count send = 4\n```\nIn {time 7th send}.\n\
                   ```run\nshows: count send = 6\nshows: count send = 19 if seed = 2\nwindow: 8 s to 9 s\n```";
     assert_eq!(Vec::from_iter(Written::of(source, None).typed), ["1500", "4"]);

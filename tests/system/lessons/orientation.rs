@@ -148,7 +148,7 @@ pub fn a_picture_keeps_its_orientation_through_a_lesson(sight: &Sight<'_>) -> Ve
 }
 
 #[test]
-fn a_mirrored_or_turned_pair_is_flipped_and_a_shifted_one_is_not() {
+fn is_flipped_detects_mirrored_and_rotated_pairs_but_not_shifted_ones() {
     let towards = |(x, y)| side(Point::default(), Point::new(x, y));
     let others = [(-90.0, 0.0), (5.0, 90.0), (40.0, -5.0), (90.0, 90.0)];
     assert_eq!(

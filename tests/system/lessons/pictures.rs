@@ -101,7 +101,7 @@ fn at_step(lesson: &str, id: &str) -> (Model, Step) {
 }
 
 #[test]
-fn a_ring_is_shown_after_the_answer_and_in_no_other_run() {
+fn highlight_ring_appears_only_after_the_answer_and_in_the_original_run() {
     let (mut model, step) = at_step("thruster", "keys");
     let is_ringed = |model: &Model| model.broken().iter().any(|it| it.says == "no second burn");
     model.update(Msg::Step);
@@ -114,7 +114,7 @@ fn a_ring_is_shown_after_the_answer_and_in_no_other_run() {
 }
 
 #[test]
-fn each_fallacy_shows_in_a_word_and_a_colour_of_its_own() {
+fn each_fallacy_has_its_own_label_and_colour() {
     for (size, name) in SIZES {
         let (mut model, step) = at_step("frozen/fallacies", "pay-twice");
         let (before, mut words) = (painted(&model, size).labels, Vec::new());
@@ -134,7 +134,7 @@ fn each_fallacy_shows_in_a_word_and_a_colour_of_its_own() {
 }
 
 #[test]
-fn whichever_switches_solve_a_task_its_callout_is_in_sight() {
+fn callout_is_visible_for_every_switch_combination_that_solves_the_goal() {
     for nth in ["pay-twice", "break-again"] {
         let (mut model, step) = at_step("frozen/fallacies", nth);
         let flips = step.moment.expect("a run").flips;
@@ -276,7 +276,7 @@ pub fn no_question_is_asked_over_an_empty_picture(sight: &Sight<'_>) -> Vec<Stri
 }
 
 #[test]
-fn a_tap_loses_a_message_and_a_second_brings_it_back() {
+fn tap_drops_a_message_and_a_second_tap_restores_it() {
     let (mut model, _) = at_step("released/fallacies", "break");
     let (trace, before) = (model.trace(), model.trace().hash());
     let goods =
@@ -311,7 +311,7 @@ fn a_tap_loses_a_message_and_a_second_brings_it_back() {
 }
 
 #[test]
-fn stretched_time_gives_a_flight_more_room_and_the_switch_takes_it_back() {
+fn time_axis_is_stretched_around_messages_unless_true_scale_is_on() {
     use lightcone::app::{PageMsg, Panel};
     let (mut model, step) = at_step("released/thruster", "retry");
     answered(&mut model, crate::course::place("released/thruster", "retry"), &step);
