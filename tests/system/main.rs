@@ -1,4 +1,5 @@
-//! Tests across packages, through the public library and the built program. One binary, since linking takes most of the time.
+//! Integration tests that span packages, using the public library and the built executable. They form one
+//! binary, because linking takes most of the time.
 
 #![cfg(not(target_arch = "wasm32"))]
 

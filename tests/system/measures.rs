@@ -1,5 +1,5 @@
-//! Measures over time, held against what can be counted another way: by hand over all pairs, by the engine's own gauges
-//! while it runs, and by the sums that other parts of the analysis give.
+//! Compares the time-series metrics with independent results: brute-force counts, the engine's gauges during
+//! a run, and totals from other analyses.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -32,7 +32,7 @@ fn sum(counts: &[u64]) -> u64 {
     counts.iter().sum()
 }
 
-/// Every scene, with much that can go wrong.
+/// Runs every scene with packet loss and duplication, and returns (scene ID, engine) pairs.
 fn runs() -> Vec<(&'static str, Engine)> {
     let dials = [("reliable.loss", 150_000), ("reliable.duplicate", 150_000)];
     let scene = |scene: &&'static scenes::Scene| (scene.id, run(scene.id, &["reliable"], &dials));
@@ -54,14 +54,15 @@ fn stretches_add_up_to_the_statistics_of_every_scene() {
     }
 }
 
-/// The words under which programs ask, and ask again under the same number.
+/// The labels of requests that keep their number when they are retried.
 const ASKING: [&str; 9] =
     ["burn", "ask", "ask for all", "call", "produce", "transaction", "commit", "ping", "work"];
 
-/// The scenes whose nodes keep copies of a record. Each round of questions has a number in its messages.
+/// The IDs of the scenes that replicate a record. Their message payloads contain the number of the request
+/// round.
 const STORES: [&str; 5] = ["antarctica", "deposed", "two-questions", "promises", "vendor"];
 
-/// The retries of a trace, found without what their senders said of them: by what the diagram's words mean.
+/// Infers from message labels which messages are retries, without using the retry flag that senders set.
 fn retries(scene: &str, trace: &Trace) -> BTreeSet<MessageId> {
     let (mut said, mut looks_up, mut found) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
     let mut rounds = BTreeSet::new();
@@ -79,18 +80,18 @@ fn retries(scene: &str, trace: &Trace) -> BTreeSet<MessageId> {
             "keep" | "ask" if STORES.contains(&scene) => {
                 !rounds.insert((from, trace.receiver(message), trace.payload(message)))
             }
-            // Each attempt has a number of its own.
+            // In this scene each attempt has a new number, so look for a preceding timeout.
             "ask" if scene == "queue-limit" => {
                 trace.previous(event).is_some_and(|it| trace.label_word(it) == "timeout")
             }
-            // A stream's word for a frame that goes out once more.
+            // A stream uses this label for a retransmitted frame.
             "retry" => true,
-            // One errand, and one session: their numbers count attempts.
+            // There is only one request or session, and the number counts attempts, so ignore the number.
             "request" if scene == "six-worlds" => is_said(None),
             "open" => is_said(None),
-            // The consumer's timer runs out when nothing has come.
+            // The consumer's timer fires only if no reply has arrived.
             "fetch" => trace.previous(event).is_some_and(|before| trace.kind(before) == EventKind::Timer),
-            // No record has come since the last one.
+            // A lookup is a retry if no record has arrived since the previous lookup.
             "look up" => !looks_up.insert(from),
             _ => ASKING.contains(&word) && is_said(number),
         };
@@ -168,7 +169,7 @@ fn queues_are_as_deep_as_the_engine_says_at_every_turn() {
             lines.iter().map(|line| (line.name.clone(), line.points.last().expect("a start").1)).collect();
         said.retain(|(_, size)| *size > 0);
         said.sort();
-        // Four queues have a line; where there are more, these are among them.
+        // At most four queues are plotted, so the plot may cover only a subset of the gauges.
         assert!(said.iter().all(|queue| gauges.contains(queue)), "{said:?} of {gauges:?}");
         if lines.len() < 4 {
             assert_eq!(said, gauges);
@@ -180,7 +181,7 @@ fn queues_are_as_deep_as_the_engine_says_at_every_turn() {
 
 #[test]
 fn costs_of_every_scene_are_those_of_its_raw_sends_receives_and_frames() {
-    // Two watts; a byte costs ten nanojoules and half a thousandth of a euro cent, a frame four.
+    // The processor draws 2 W. A byte costs 10 nJ and 5 millionths of a euro, and a frame costs 4 millionths.
     let dials = [
         ("transport-cost.message", 1_000),
         ("transport-cost.compact-write", 2_000),
@@ -201,7 +202,8 @@ fn costs_of_every_scene_are_those_of_its_raw_sends_receives_and_frames() {
         for message in trace.message_ids() {
             let bytes = trace.payload(message).len() as u64;
             let [write, read] = if trace.codec(message) == Codec::Compact { [2, 3] } else { [5, 7] };
-            // Nothing is lost or doubled here, and a receive is when it has been read.
+            // No message is lost or duplicated here, and a receive event means that the message has been
+            // deserialised.
             let is_read = |event: EventId| trace.kind(event) == EventKind::Receive;
             cpu += 1_000 + write * bytes;
             cpu += if trace.first_arrival(message).is_some_and(is_read) { 1_000 + read * bytes } else { 0 };
@@ -233,7 +235,7 @@ fn a_question_has_the_answer_that_came_of_it() {
     let engine = run("cascade", &[], &[]);
     let trace = engine.trace();
     let all = trips(trace);
-    // A crowd decides when it is served: at the instant of the first answer to any of its attempts.
+    // A client records "served" as soon as the first reply to any of its attempts arrives.
     let served = times(trace, "ask", "served");
     let mut agreed = 0;
     for ((node, number), took) in served {
@@ -250,7 +252,8 @@ fn a_question_has_the_answer_that_came_of_it() {
     assert!(agreed > 20, "{agreed}");
 }
 
-/// One asks without a number every 10 ms; the other answers each second question at once, and tells news every 7 ms.
+/// A test program for two nodes. Node 0 sends an unnumbered request every 10 ms. Node 1 replies immediately
+/// to every second request, and sends an unrelated message every 7 ms.
 #[derive(Clone, Debug, Serialize)]
 struct Moody {
     asked: u32,
@@ -292,7 +295,7 @@ fn without_numbers_an_answer_is_what_is_sent_when_the_question_comes() {
     let questions: Vec<&Trip> = all.iter().filter(|trip| trip.word == "ask").collect();
     assert_eq!((questions.len(), all.len()), (50, 50), "news are no questions");
     for (nth, trip) in questions.into_iter().enumerate() {
-        // Two hops of a microsecond, since light takes no time here.
+        // The round trip is two hops of 1 µs each, since there is no propagation delay here.
         let expected = (nth % 2 == 1).then(|| Duration::micros(2));
         assert_eq!(trip.took(), expected, "question {nth}");
     }
@@ -316,7 +319,7 @@ fn a_timeout_is_counted_as_by_hand_and_every_answer_is_in_the_histogram() {
     }
 }
 
-/// Answers that came, and after the timeout: looked up again in the trace.
+/// Counts the replies that arrived after `timeout`, using the send and receive times in the trace.
 fn late(trace: &Trace, all: &[Trip], timeout: Duration) -> u64 {
     let is_late = |trip: &&Trip| {
         let Some((answer, _)) = trip.answer else { return false };

@@ -1,4 +1,5 @@
-//! Lessons name nodes and labels as the page shows them, ids keep their meaning, and a file's errors come at once.
+//! Tests that lessons can refer to nodes and labels by their display names, that IDs keep their meaning, and
+//! that all errors in a lesson file are reported together.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -11,10 +12,11 @@ use lightcone::scenes::lesson::{Listing, Names, Pick, StagedLesson, id_of, sylla
 use lightcone::scenes::{self, RunSpec, Scene};
 use lightcone::sim::{Engine, Settings};
 
-/// So many turns are played of a run with one setting changed. A lesson's own runs are played to the end.
+/// Maximum number of turns to simulate for a scene with one setting changed. Runs used by lessons are
+/// simulated to the end.
 const TURNS: u64 = 1_500;
 
-/// The built-in lessons and their released copies, by the paths of their files.
+/// Returns the built-in lessons and their released copies, each with its file path.
 fn lessons() -> Vec<(String, StagedLesson)> {
     let released = std::fs::read_dir("www/editions/9f2a4489").expect("the released lessons");
     let released =
@@ -23,7 +25,8 @@ fn lessons() -> Vec<(String, StagedLesson)> {
     ids.map(|id| (crate::course::lesson_path(&id), crate::course::lesson(&id))).collect()
 }
 
-/// A scene's own run with each choice, each end of a dial, and each switch.
+/// Returns variants of a scene's default run that change one setting each. They cover every choice, both
+/// extremes of every numeric dial, and every fault switch.
 fn variants(scene: &'static Scene) -> Vec<RunSpec> {
     let (own, mut changes) = (RunSpec::of(scene), Vec::new());
     for dial in scene.dials {
@@ -45,13 +48,13 @@ fn variants(scene: &'static Scene) -> Vec<RunSpec> {
     changes.into_iter().filter_map(changed).collect()
 }
 
-/// What the runs of a scene have shown.
+/// The labels and name resolution problems found in the runs of one scene.
 #[derive(Default)]
 struct Seen {
     words: BTreeSet<String>,
-    /// Shown names that do not lead to their event or node.
+    /// Display names that do not resolve to the event or node that they belong to.
     shadowed: BTreeSet<String>,
-    /// Ids that lead elsewhere than before.
+    /// Label IDs that no longer resolve to themselves.
     changed: BTreeSet<String>,
     reworded: usize,
 }
@@ -91,11 +94,13 @@ impl Seen {
     }
 }
 
-/// Each scene but the sandbox, whose words are shown as they are written.
+/// The labels and naming problems found in each scene, with the scene's ID. Excludes the sandbox, whose
+/// labels are displayed verbatim.
 static SEEN: LazyLock<Vec<(&str, Seen)>> = LazyLock::new(|| {
     let mut runs: Vec<RunSpec> = scenes::ALL.iter().map(|scene| RunSpec::of(scene)).collect();
     let key = |run: &RunSpec| (run.scene.id, run.seed, run.settings().clone(), run.tape.clone());
-    // A label stays in the table when a lesson stops showing it, since teachers' copies may name it.
+    // A label stays in the table after the lessons stop showing it, since teachers' copies may still refer to
+    // it.
     let last_release =
         std::fs::read_dir("www/editions/9f7210a0").expect("the released lessons").map(|file| {
             let id = id_of(&file.expect("a file").file_name().to_string_lossy());
@@ -123,7 +128,8 @@ static SEEN: LazyLock<Vec<(&str, Seen)>> = LazyLock::new(|| {
 fn the_table_has_the_labels_of_each_scene() {
     let listed = |word: &str| {
         let word = word.trim_start_matches('~');
-        // A program may write a measured value into its word, which is then shown as it is.
+        // A program may put a measured value in a label. Such labels are displayed verbatim and are not
+        // listed.
         let is_measured = word.contains(|it: char| it.is_ascii_digit())
             && !lightcone_engine::LABELS.contains(&format!("\n{}: ", word.replace(':', ";")));
         (!is_measured || word.contains("{}")) && !word.is_empty()
@@ -229,7 +235,7 @@ fn what_is_listed_for_a_scene_can_be_written_in_a_lesson() {
         ] {
             lines.extend(names.iter().map(|name| format!("\n{key}: {}", name.written)));
         }
-        // A card shows four rows at most.
+        // A card shows at most four rows.
         let first_rows = |card: &str| card.split(", ").take(4).collect::<Vec<_>>().join(", ");
         lines.extend(listing.cards.iter().map(|card| format!("\ncards: {}", first_rows(&card.written))));
         let staged = lesson_file::read("own.md", &step(scene.id, &lines))

@@ -1,6 +1,7 @@
-//! The network's picture of running scenes: what waits, who owns what, what is handed over, and names that can be read.
+//! Tests the network picture of running scenes: queues, node ownership, handovers and the legibility of
+//! names.
 //!
-//! What the picture says is held against the engine and the trace.
+//! The picture's content is compared with the engine and the trace.
 
 use std::collections::BTreeMap;
 
@@ -40,7 +41,7 @@ fn picture(model: &Model, (width, height): (f64, f64), view_as: ViewAs) -> Netwo
     network::picture(&state.source(model.engine()), &view)
 }
 
-/// Whether a line passes through the letters of a text, tried at many of its points.
+/// Returns whether any link passes through the text of `label`, by sampling points along each link.
 fn is_struck(picture: &NetworkPicture, label: &lightcone::diagram::Label) -> bool {
     let (width, size) = (label.font.width(&label.text), label.font.size());
     let left = match label.anchor {
@@ -67,7 +68,8 @@ fn names_lie_on_no_link_where_the_scene_puts_its_nodes() {
             steps(&mut model, turns);
             for size in [NARROW, WIDE] {
                 let picture = picture(&model, size, ViewAs::Outside);
-                // Where everyone has a link to everyone there may be no free place; halos have to do.
+                // A full mesh may leave no free space for a label, which then relies on its halo to stay
+                // legible.
                 if picture.links.len() > 15 {
                     continue;
                 }
@@ -95,7 +97,7 @@ fn every_queue_has_its_gauge_with_what_waits_and_nobody_inside_sees_it() {
     let mut seen = 0;
     for _ in 0..400 {
         model.update(Msg::Step);
-        // What waits, counted from the fates: held by the queue and not let go yet.
+        // Sum the bytes queued on each link, according to the engine's gauges.
         let mut waits: BTreeMap<String, u64> = BTreeMap::new();
         for (_, gauge) in model.engine().gauges() {
             let link = model.engine().topology().links[gauge.link.expect("a line").index()];
@@ -152,7 +154,7 @@ fn a_handover_is_drawn_until_it_is_done() {
     model.update(Msg::Dial("topology.handover".to_owned(), 20_000_000_000));
     model.update(Msg::Dial("topology.antennas".to_owned(), 1));
     steps(&mut model, 3);
-    // A station that gets another antenna turns it to the sky, and has to find what is there.
+    // Adding antennas to a station causes handovers, because each new antenna has to acquire a satellite.
     let (fault, dial) = ("topology".to_owned(), "antennas".to_owned());
     model.update(Msg::Act(Act::Turn { fault, dial, value: 3 }));
     let mut handovers = 0;
@@ -188,7 +190,7 @@ fn a_map_without_room_is_drawn_all_the_same() {
     assert!(waits > 100, "{waits} gauges were drawn");
 }
 
-/// The stage of a laptop and of a phone.
+/// Width and height of the picture area in pixels, on a laptop and on a phone.
 const STAGES: [(f64, f64); 2] = [(1030.0, 640.0), (374.0, 420.0)];
 
 fn world(model: &Model, size: (f64, f64)) -> World {

@@ -1,4 +1,5 @@
-//! The next thing: a learner who follows only it, and one who comes back.
+//! Tests which activity is suggested next, both for a learner who follows every suggestion and for a
+//! returning learner.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,9 +24,10 @@ use crate::games;
 struct Profile {
     stored: BTreeMap<String, String>,
     listed: Vec<&'static str>,
-    /// The puzzles that are played move by move. The others are only marked as won.
+    /// The puzzles that the test plays move by move. All other puzzles are only marked as won.
     puzzles: Vec<Puzzle>,
-    /// The assumptions that were switched off, the messages that were drawn, and the moves that were stepped.
+    /// The IDs of the assumptions that the learner switched off. `drawn` counts the messages that the learner
+    /// drew, and `stepped` the puzzle moves played.
     switched: BTreeSet<&'static str>,
     drawn: usize,
     stepped: usize,
@@ -49,7 +51,8 @@ impl Profile {
         self.ask(|learner| learner.route(learner.next(None)).to_fragment())
     }
 
-    /// Opens a thing's address, and stores what its screen does at the end.
+    /// Completes an item of the learning path: opens its route, and stores the progress that its screen would
+    /// save.
     fn finish(&mut self, thing: Thing) {
         let route = Route::parse(&self.ask(|learner| learner.route(thing)).to_fragment(), &|_| None);
         let (name, value) = match (thing, route) {
@@ -94,7 +97,8 @@ impl Profile {
         self.stored.insert(name, value);
     }
 
-    /// Follows the Lab's button and does each task, until the button leads to the harness. Returns the ticks.
+    /// Completes each Lab task and presses the caption's button, until that button leads to
+    /// `Onward::Harness`. Returns the space-separated IDs of the completed tasks.
     fn rescue(&mut self) -> String {
         let mut model = Model::new(&SCENE);
         debris::show_whole(&mut model);
@@ -132,7 +136,8 @@ impl Profile {
         }
     }
 
-    /// What the button leads through, up to `end`. A later visit agrees with it at each thing.
+    /// Follows the suggested activities from `next` until `end` is suggested, and returns those visited.
+    /// Asserts that a returning learner would get the same suggestions, apart from recaps.
     fn follow(&mut self, mut next: Thing, end: Thing) -> Vec<Thing> {
         let mut met = Vec::new();
         while next != end {
@@ -148,7 +153,7 @@ impl Profile {
     }
 }
 
-/// A word for each thing.
+/// Returns the short names of the given learning path items, separated by spaces.
 fn names(things: &[Thing]) -> String {
     let name = |thing: &Thing| match *thing {
         Thing::Dare(dare) => dare.id().to_owned(),
@@ -217,7 +222,7 @@ fn an_outcome_is_met_by_a_right_first_answer_and_names_a_step_to_revisit() {
         for (nth, choice) in ending.lesson.steps[place].choices.iter().enumerate() {
             let mut model = crate::players::learner::learner_at(ENDING.id, place);
             assert_eq!(outcome.is_met(&model.guide().progress, &ending), None);
-            // Next records the right answer after a wrong one.
+            // After a wrong answer, the Next button records the correct one.
             for msg in [LessonMsg::Choose(nth), LessonMsg::Commit, LessonMsg::Correct] {
                 model.update(Msg::Guide(msg));
             }
@@ -265,7 +270,7 @@ fn a_later_visit_goes_on_with_the_work_under_way() {
         Profile::of(&[(LAST_LESSON, "gossip"), ("progress-gossip", "one >two+ three+ four summary")]);
     assert_eq!(solved.address(), "#gossip/four");
     assert_eq!(solved.ask(|learner| learner.place_in("gossip")), Some((4, 5)));
-    // Neither a skipped step nor the skipped dares lead back.
+    // The learner is not sent back to a skipped step or to skipped dares.
     let ended = Profile::of(&[(LAST_LESSON, "fallacies"), ("progress-fallacies", "break >summary+")]);
     assert_eq!(ended.address(), "#telemetry");
     let released = Profile::of(&[("steps-thruster", "1/2 0 1"), ("puzzle-door", "5+hint")]);

@@ -1,4 +1,5 @@
-//! Every crate in the program and in the page's modules has its licence in the notices that the downloads carry.
+//! Checks that the third-party notices in the downloads include the licence of every crate in the executable
+//! and in the page's WebAssembly modules.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +11,7 @@ const NOTICES: &str = include_str!("../../www/THIRD-PARTY-NOTICES.txt");
 /// The packages that are built into downloads.
 const SHIPPED: [&str; 2] = ["lightcone", "lightcone-workers"];
 
-/// Crates that only build scripts use. The lock file does not tell them apart.
+/// Crates that only build scripts use. `Cargo.lock` does not distinguish them from normal dependencies.
 const BUILD_ONLY: &[&str] = &["cc", "cfg_aliases", "rustc_version", "rustversion", "version_check"];
 
 /// A crate's name and version.
@@ -45,7 +46,7 @@ fn missing(notices: &str) -> Vec<Crate<'static>> {
     shipped().into_iter().filter(|it| !it.0.starts_with("lightcone") && !named.contains(it)).collect()
 }
 
-/// All that the shipped packages depend on, on any platform.
+/// Returns the shipped packages and their transitive dependencies on all platforms.
 fn shipped() -> BTreeSet<Crate<'static>> {
     let mut locked = BTreeMap::new();
     for entry in LOCK.split("[[package]]").skip(1) {
@@ -66,7 +67,8 @@ fn shipped() -> BTreeSet<Crate<'static>> {
     found
 }
 
-/// For a package of this workspace, its dependencies without those of its tests and its build script.
+/// Returns the dependencies of a workspace package, excluding dev and build dependencies, or `None` if
+/// `package` is not in the workspace.
 fn own_dependencies(package: &str) -> Option<Vec<&'static str>> {
     let head = format!("[package]\nname = \"{package}\"\n");
     let manifest = files(&["toml"]).into_iter().find(|file| file.text.contains(&head))?;

@@ -1,4 +1,5 @@
-//! The rules of the picture, on every step: a question is framed, no cause is faded, and harm is marked where it lands.
+//! Checks the drawing conventions on every step: the subject of a question is marked, no cause is greyed out,
+//! and a failure is marked on the node that it affects.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -34,7 +35,7 @@ fn unframed(model: &Model, drawing: &Drawing) -> Option<String> {
     }
 }
 
-/// The picture of a step, without an instrument's strip of lanes.
+/// Draws the current step's picture, without the strip of lanes that may accompany an instrument.
 fn drawing(model: &Model, size: (f64, f64)) -> Drawing {
     let mut cache = PictureCache::default();
     match cache.instrument(model, size) {
@@ -43,14 +44,15 @@ fn drawing(model: &Model, size: (f64, f64)) -> Drawing {
     }
 }
 
-/// The names of nodes that a picture writes, each with its first place.
+/// Returns the node names that appear in `drawing`, each with the bounding box of its first occurrence.
 fn names(model: &Model, drawing: &Drawing) -> BTreeMap<String, Rect> {
     let is_name =
         |text: &str| NodeId::first(model.trace().nodes()).any(|node| model.trace().shown_name(node) == text);
     texts(drawing, "").into_iter().rev().filter(|(text, _)| is_name(text)).collect()
 }
 
-/// Without lanes, a question whose heading names a node of the picture marks one. A chart's lines are always marked.
+/// Checks that a picture without lanes marks the subject of a question only while it is unanswered. A mark is
+/// expected if the picture is a chart, the step has an `about` line, or the heading names a drawn node.
 fn unmarked(model: &Model, drawing: &Drawing) -> Option<String> {
     let (guide, staging) = (model.guide(), model.guide().staging().filter(|_| model.guide().asks())?);
     let heading = &guide.lesson(model.lesson_id())?.steps[guide.step].heading;
@@ -62,14 +64,15 @@ fn unmarked(model: &Model, drawing: &Drawing) -> Option<String> {
     (is_drawn != (is_wanted && guide.phase == Phase::Asked)).then(|| format!("`about` is drawn: {is_drawn}"))
 }
 
-/// Whether a caption or a picture cites a line of a program that is shown as an excerpt.
+/// Returns the first text in the picture or caption that cites the line number at which the program halted.
+/// Applies only when the program is shown as an excerpt.
 fn cites_line(model: &Model, drawing: &Drawing) -> Option<String> {
     let (_, halt) = model.engine().halt().filter(|_| model.text_to_mend().is_none())?;
     let mut all = texts(drawing, "").into_iter().map(|(text, _)| text).chain([screen::caption(model).text]);
     all.find(|text| text.contains(&format!("line {}", halt.line)))
 }
 
-/// The units on the ruler of time.
+/// Returns the units used by the tick labels of the time axis.
 fn units(lanes: Option<&Layout>, drawing: &Drawing) -> Vec<&'static str> {
     let ticks: Vec<String> = match lanes {
         Some(lanes) => lanes.stage.picture.ticks.iter().map(|tick| tick.text.clone()).collect(),
@@ -83,7 +86,8 @@ fn units(lanes: Option<&Layout>, drawing: &Drawing) -> Vec<&'static str> {
     ["s", "ms", "µs", "ns"].into_iter().filter(is_used).collect()
 }
 
-/// The events of an answered step's facts and caption that are drawn grey.
+/// Reports events and messages that are greyed out although an answered step's assertions or caption refer to
+/// them.
 fn faded(model: &Model, lanes: &Layout) -> Vec<String> {
     let Some(moment) = model.present_moment().filter(|_| !model.is_asking() && !model.shows_search_result())
     else {
@@ -126,10 +130,11 @@ fn miscaptioned(model: &Model) -> Option<String> {
     }
 }
 
-/// A scene, a sender, a receiver and a chip's text.
+/// Identifies a message label across steps: (scene ID, sender, receiver, label text).
 type Thing = (&'static str, String, String, String);
 
-/// The chips that count arrows, or that had another colour earlier in the lesson.
+/// Reports message labels that show a repeat count ("×"), or that had a different colour earlier in the
+/// lesson.
 fn unsteady(model: &Model, stage: &Stage, colours: &mut BTreeMap<Thing, Tone>) -> Vec<String> {
     let (trace, mut wrong) = (model.trace(), Vec::new());
     for label in &stage.picture.labels {
@@ -137,7 +142,7 @@ fn unsteady(model: &Model, stage: &Stage, colours: &mut BTreeMap<Thing, Tone>) -
         let [from, to] =
             [trace.sender(message), trace.receiver(message)].map(|node| trace.name(node).to_owned());
         let thing = (model.scene().id, from, to, label.text.trim_end_matches(", again").to_owned());
-        // An address has the colour of the host that it names.
+        // An address is exempt, because it takes the colour of the host that it refers to.
         if *colours.entry(thing).or_insert(label.tone) != label.tone && label.text != "address" {
             wrong.push(format!("{:?} has changed its colour", label.text));
         }
@@ -146,7 +151,7 @@ fn unsteady(model: &Model, stage: &Stage, colours: &mut BTreeMap<Thing, Tone>) -
     wrong
 }
 
-/// What must stay as it is through a lesson.
+/// The message colours and the time unit, which must stay the same throughout a lesson.
 #[derive(Default)]
 struct Steady {
     colours: BTreeMap<Thing, Tone>,
@@ -164,7 +169,7 @@ pub fn every_step_keeps_the_rules_of_the_picture(sight: &Sight<'_>) -> Vec<Strin
         for (place, (size, _)) in sizes(model).into_iter().enumerate() {
             let lanes = has_lanes(model).then(|| sight.layout(place));
             let picture = match lanes {
-                // Twins take the place of the lanes.
+                // A comparison of two runs is drawn instead of the ordinary lanes.
                 Some(lanes) if aids::twins(model).is_none() => Cow::Borrowed(lanes.drawing()),
                 _ => Cow::Owned(drawing(model, size)),
             };

@@ -1,4 +1,5 @@
-//! The spotlight, on the page's own path to the picture.
+//! Tests the spotlight, which highlights the messages that matter to a step, through the page's own drawing
+//! code.
 
 use lightcone::app::picture::PictureCache;
 use lightcone::app::{LessonMsg, Model, Msg};
@@ -7,7 +8,8 @@ use super::walk::Sight;
 use crate::players::learner::learner;
 use crate::players::pictures::{Layout, SIZES, sizes, spotlight_faults};
 
-/// The page keeps one cache from picture to picture, and what it holds of the last must not reach the next.
+/// A picture cache that is reused throughout a lesson, as on the page, to detect state that leaks from one
+/// picture into the next.
 #[derive(Default)]
 struct PageCache(PictureCache);
 
@@ -20,7 +22,7 @@ pub fn each_step_lights_its_triggers_and_labels_what_it_names(sight: &Sight<'_>)
     wrong
 }
 
-/// A learner in the lesson without its facts and rings.
+/// A lazily created model of the same lesson, with its `shows` assertions and highlight rings removed.
 #[derive(Default)]
 struct Bare(Option<Model>);
 

@@ -1,4 +1,5 @@
-//! Nothing false is on screen: checks that the laws share, and the cases that need a learner's moves.
+//! Tests that the screen represents the run accurately. Contains helpers shared by the lesson checks, and
+//! test cases that need learner input.
 
 use lightcone::app::instrument::message;
 use lightcone::app::{HandMsg, LessonMsg, Model, Msg, Phase, screen};
@@ -11,7 +12,8 @@ use crate::instruments::{DESKTOP, PHONE, asked, shown, solved, texts};
 use crate::players::learner::{show_lanes, wait};
 use crate::players::pictures::{SIZES, staged};
 
-/// The messages that seem to arrive although they are queued or lost. The fates are those of the run's continuation.
+/// Reports messages that are drawn as if arriving although they are queued or lost. Runs a copy of the engine
+/// one turn further to find losses that are not yet recorded.
 pub(super) fn false_arrivals(model: &Model, picture: &Picture) -> Vec<String> {
     let (trace, packets, mut later) = (model.trace(), model.engine().in_flight(), model.engine().clone());
     let _ = later.step();
@@ -42,7 +44,8 @@ pub(super) fn false_arrivals(model: &Model, picture: &Picture) -> Vec<String> {
     wrong
 }
 
-/// Whether the run of a changed switch or dial stands before the moment that its step is about.
+/// Returns whether a question's run is paused before the step's stopping point. Used after changing a switch
+/// or dial.
 pub(super) fn stops_short(model: &Model) -> bool {
     let moment = model.present_moment().filter(|_| model.guide().kind() == StepKind::Question);
     let moment = moment.filter(|moment| matches!(moment.until, Until::End) || !moment.controls.is_empty());
@@ -225,7 +228,7 @@ fn the_lessons_prose_has_curly_quotes_like_the_captions() {
     let lessons: Vec<_> = files.iter().filter(|file| file.path.starts_with("www/lessons/")).collect();
     assert!(!lessons.is_empty());
     for file in lessons {
-        // Code and measures are written with straight ones.
+        // Skip code and `{...}` placeholders, which use straight quotes.
         let outside_code: String =
             file.text.split("```").step_by(2).flat_map(|text| text.split('`').step_by(2)).collect();
         let prose: String = outside_code.split(['{', '}']).step_by(2).collect();

@@ -1,7 +1,9 @@
-//! Walks each lesson once, and calls the laws on the way. It knows no law: they are listed in `laws.rs`.
+//! Plays through each lesson once and runs the *laws* (lesson checks) along the way. This module depends on
+//! no particular law: they are listed in `laws.rs`.
 //!
-//! A step is entered, answered, and answered in each other way, and its beats are played. At each such stop its pictures are
-//! laid out once, for the first law that asks. The laws that make moves come last, and share the learner.
+//! The walk enters each step, answers it correctly, tries each other answer, and plays its beats. At each of
+//! these stops, pictures are laid out on first use and then cached. Laws that modify the model run last, and
+//! share one model.
 
 use std::any::{Any, TypeId, type_name_of_val};
 use std::cell::{Cell, OnceCell, RefCell};
@@ -21,24 +23,24 @@ use lightcone::scenes::lesson::{Moment, StagedLesson, Staging, Step, StepKind};
 use crate::players::learner::{answer, learner, lesson, lesson_path, show_lanes, wait};
 use crate::players::pictures::{Layout, SIZES, is_narrow, sizes};
 
-/// Where in a step the walk calls a law.
+/// A point within a lesson step at which checks are run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stop {
-    /// As it is opened.
+    /// The step has just been opened and is not yet answered.
     Asked,
-    /// After the right answer, or the goal's solution.
+    /// The correct answer has been given, or the goal has been solved.
     Answered,
-    /// The same, on the lanes that are one click from an instrument.
+    /// The step has been answered, and its instrument, if any, has been switched to the lane diagram.
     Lanes,
-    /// The same after *Open in the Lab*, unless the step has no run or shows a search's result.
+    /// The answered step has been opened in the Lab. Skipped if the step has no run or shows a search result.
     Lab,
-    /// After each other answer.
+    /// A wrong answer has been chosen. Occurs once per wrong choice, and in a goal also for the correct one.
     Chosen,
-    /// At the end of each beat.
+    /// One of the step's beats has finished playing.
     Beat,
 }
 
-/// A lesson while it is walked.
+/// A lesson under test, with the state that its checks keep between steps.
 pub struct Walked {
     pub topic: &'static Topic,
     pub staged: StagedLesson,
@@ -54,26 +56,27 @@ impl Walked {
         Self { topic, staged, prints, memory: RefCell::default(), counted: Cell::new(0) }
     }
 
-    /// A step on the worksheet and in the key.
+    /// Returns the printed forms of the step with the given index: first the worksheet, then the answer key.
     pub fn printed(&self, place: usize) -> &[PrintedStep; 2] {
         let print = |print| paper::step(&self.staged, place, print).expect("a step");
         self.prints[place].get_or_init(|| [Print::Worksheet, Print::Key].map(print))
     }
 
-    /// Lends a law what it keeps through the lesson. Each law has a type of its own for that.
+    /// Calls `with` on a value that persists throughout the lesson. Values are keyed by type, so each check
+    /// must use its own `T`.
     pub fn recall<T: Any + Default, R>(&self, with: impl FnOnce(&mut T) -> R) -> R {
         let mut memory = self.memory.borrow_mut();
         let kept = memory.entry(TypeId::of::<T>()).or_insert_with(|| Box::new(T::default()));
         with(kept.downcast_mut().expect("it is kept under its type"))
     }
 
-    /// Counts a case for [`Law::counting`].
+    /// Records that one more case was checked, towards the minimum set by [`Law::counting`].
     pub fn count(&self) {
         self.counted.set(self.counted.get() + 1);
     }
 }
 
-/// A step of the lesson that is walked.
+/// A reference to one step of the lesson under test.
 #[derive(Clone, Copy)]
 pub struct At<'w> {
     pub lesson: &'w Walked,
@@ -91,13 +94,14 @@ impl<'w> At<'w> {
         self.step.moment.as_ref().expect("the law is called for steps with a run")
     }
 
-    /// The place of the first right or wrong answer.
+    /// Returns the index of the first correct choice if `is_right` is true, or else of the first wrong
+    /// choice.
     pub fn choice(self, is_right: bool) -> Option<usize> {
         self.step.choices.iter().position(|choice| choice.is_right == is_right)
     }
 }
 
-/// What the learner sees at a stop.
+/// A read-only view of what the learner sees at one point in a lesson step.
 pub struct Sight<'w> {
     pub at: At<'w>,
     pub model: &'w Model,
@@ -105,7 +109,8 @@ pub struct Sight<'w> {
     pictures: &'w Pictures,
 }
 
-/// The pictures of one state of the model. They share a cache, as when the page is resized.
+/// The lazily computed pictures of one model state at both screen sizes. They share a cache, as they do when
+/// the page is resized.
 #[derive(Default)]
 struct Pictures {
     cache: RefCell<PictureCache>,
@@ -114,7 +119,8 @@ struct Pictures {
 }
 
 impl Sight<'_> {
-    /// The stop, with the number of its answer or beat.
+    /// Returns the name of the current `Stop` with the 1-based number of its answer or beat, if any, such as
+    /// "Beat 2".
     pub fn name(&self) -> String {
         let nth = match self.stop {
             Stop::Chosen => self.model.guide().chosen,
@@ -124,7 +130,7 @@ impl Sight<'_> {
         format!("{:?}{}", self.stop, nth.map(|nth| format!(" {}", nth + 1)).unwrap_or_default())
     }
 
-    /// What the page paints at the size with this place in [`sizes`].
+    /// Returns the drawing that the page shows at a screen size, given as an index into [`sizes`].
     pub fn painted(&self, place: usize) -> &Drawing {
         if PictureKind::of(self.model) == PictureKind::Lanes {
             return self.layout(place).drawing();
@@ -135,12 +141,12 @@ impl Sight<'_> {
         })
     }
 
-    /// The lanes at the size with this place in [`sizes`].
+    /// Returns the cached layout of the lane diagram at a screen size, given as an index into [`sizes`].
     pub fn layout(&self, size: usize) -> &Layout {
         self.pictures.layouts[size].get_or_init(|| self.lay_out(sizes(self.model)[size].0))
     }
 
-    /// The lanes at a size that no other law needs.
+    /// Lays out the lane diagram at a custom size. The result is not shared with other checks.
     pub fn lay_out(&self, size: (f64, f64)) -> Layout {
         Layout::of(&mut self.pictures.cache.borrow_mut(), self.model, size)
     }
@@ -149,7 +155,8 @@ impl Sight<'_> {
         self.layout(0)
     }
 
-    /// What `check` finds in the lanes at either size.
+    /// Runs `check` on the lane diagram at both screen sizes, and returns its findings prefixed with the
+    /// size's name.
     pub fn at_each_size<F: Findings>(&self, mut check: impl FnMut(&Layout) -> F) -> Vec<String> {
         let mut all = Vec::new();
         for (size, (_, name)) in SIZES.into_iter().enumerate() {
@@ -167,7 +174,8 @@ enum State {
     Beat(usize),
 }
 
-/// The learner at a step, for a law that makes moves. The step is entered again only if an earlier move has changed it.
+/// Mutable access to the model at one lesson step, for checks that simulate learner input. The step is
+/// entered again only if earlier input may have changed its state.
 pub struct Visit<'w> {
     pub at: At<'w>,
     model: &'w mut Model,
@@ -175,7 +183,7 @@ pub struct Visit<'w> {
 }
 
 impl Visit<'_> {
-    /// The step as it asks, only to look at.
+    /// Puts the step in its unanswered state, and returns the model for reading.
     pub fn look(&mut self) -> &Model {
         self.go(State::Asked);
         self.model
@@ -185,7 +193,7 @@ impl Visit<'_> {
         self.lend(State::Asked)
     }
 
-    /// The step as it asks, for a learner who watches each move.
+    /// Puts the step in its unanswered state, enables animations, and returns the model.
     pub fn in_motion(&mut self) -> &mut Model {
         let model = self.asked();
         model.update(Msg::Guide(LessonMsg::Calm(false)));
@@ -196,7 +204,7 @@ impl Visit<'_> {
         self.lend(State::Answered)
     }
 
-    /// The step after the answer at this place.
+    /// Answers the step with the choice at index `nth`, and returns the model.
     pub fn chosen(&mut self, nth: usize) -> &mut Model {
         self.lend(State::Chosen(nth))
     }
@@ -215,7 +223,7 @@ impl Visit<'_> {
             msgs.into_iter().for_each(|msg| self.model.update(Msg::Guide(msg)));
             wait(self.model);
         };
-        // A text first keeps the picture of the step before, and stages its own when it is entered again.
+        // A text step initially keeps the previous step's picture, and shows its own only when entered again.
         let is_text = self.at.lesson.staged.kind(self.at.place) == StepKind::Text;
         if !matches!(state, State::Beat(_)) && (self.state != Some(State::Asked) || is_text) {
             guide([LessonMsg::Calm(true), LessonMsg::Step(self.at.place)]);
@@ -230,7 +238,8 @@ impl Visit<'_> {
     }
 }
 
-/// What a law returns: a sentence for each breach. One that asserts instead returns nothing.
+/// The return value of a lesson check, convertible to one message per violation. A check that uses assertions
+/// returns `()`.
 pub trait Findings {
     fn list(self) -> Vec<String>;
 }
@@ -265,9 +274,9 @@ enum Check {
     Moves(Box<OfVisit>),
 }
 
-/// A function, and when the walk calls it.
+/// A check that every lesson must pass: a function, and the points in a lesson at which it is called.
 pub struct Law {
-    /// The function's module and name.
+    /// The name of the check function, in the form `module::function`.
     pub name: &'static str,
     check: Check,
     needs_run: bool,
@@ -275,22 +284,22 @@ pub struct Law {
 }
 
 impl Law {
-    /// A law about a lesson as a whole.
+    /// Creates a check that is called once per lesson, after all steps have been visited.
     pub fn of_lesson<F: Findings>(law: impl Fn(&Walked) -> F + Sync + 'static) -> Self {
         Self::new(type_name_of_val(&law), Check::Lesson(Box::new(move |lesson| law(lesson).list())))
     }
 
-    /// A law about each step with a run, which needs no learner.
+    /// Creates a check that is called once for each step that has a run, without access to the model.
     pub fn of_step<F: Findings>(law: impl Fn(At<'_>) -> F + Sync + 'static) -> Self {
         Self::new(type_name_of_val(&law), Check::Step(Box::new(move |at| law(at).list())))
     }
 
-    /// A law about what is seen at these stops of each step with a run.
+    /// Creates a check that inspects the screen at the given `stops` of each step that has a run.
     pub fn at<F: Findings>(stops: &'static [Stop], law: impl Fn(&Sight<'_>) -> F + Sync + 'static) -> Self {
         Self::new(type_name_of_val(&law), Check::Sight(stops, Box::new(move |sight| law(sight).list())))
     }
 
-    /// A law that makes moves of its own in each step with a run.
+    /// Creates a check that simulates its own learner input in each step that has a run.
     pub fn moving<F: Findings>(law: impl Fn(&mut Visit<'_>) -> F + Sync + 'static) -> Self {
         Self::new(type_name_of_val(&law), Check::Moves(Box::new(move |visit| law(visit).list())))
     }
@@ -304,7 +313,8 @@ impl Law {
         Self { needs_run: false, ..self }
     }
 
-    /// Over the whole course the law must count so many cases; `least` is given the number of lessons.
+    /// Requires the check to cover a minimum number of cases over the whole course. The given function
+    /// computes the minimum from the number of lessons.
     pub fn counting(self, least: fn(usize) -> usize) -> Self {
         Self { least, ..self }
     }
@@ -314,7 +324,7 @@ impl Law {
     }
 }
 
-/// What the laws have found and counted, by their names.
+/// The violations found and the number of cases covered by each lesson check, identified by its name.
 #[derive(Default)]
 pub struct Outcome {
     found: Vec<(&'static str, String)>,
@@ -322,7 +332,7 @@ pub struct Outcome {
 }
 
 impl Outcome {
-    /// A line for each breach, sorted by law.
+    /// Returns one message per distinct violation, sorted by the name of the check.
     pub fn breaches(&self) -> Vec<String> {
         let mut all: Vec<String> = self.found.iter().map(|(law, what)| format!("{law}: {what}")).collect();
         all.sort();
@@ -330,7 +340,8 @@ impl Outcome {
         all
     }
 
-    /// A line for each law that has counted too few cases in a course of so many lessons.
+    /// Returns a message for each check that covered fewer cases than it requires. `lessons` is the number of
+    /// lessons in the course.
     pub fn shortfalls(&self, laws: &[Law], lessons: usize) -> Vec<String> {
         let shortfall = |law: &Law| {
             let (count, least) = (self.counts.get(law.name).copied().unwrap_or(0), (law.least)(lessons));
@@ -339,7 +350,8 @@ impl Outcome {
         laws.iter().filter_map(shortfall).collect()
     }
 
-    /// Calls a law. A panic is one more breach, so that it hides no other law. Returns whether there was none.
+    /// Runs a check and records its findings. A panic is recorded as a violation, so that the other checks
+    /// still run. Returns `false` if the check panicked.
     fn call(
         &mut self,
         name: &'static str,
@@ -359,9 +371,9 @@ impl Outcome {
     }
 }
 
-/// Walks these lessons on all cores.
+/// Checks the given lessons against `laws`, in parallel on all cores.
 pub fn walk(mut topics: Vec<&'static Topic>, laws: &[Law]) -> Outcome {
-    // The longest first, so that none runs alone at the end.
+    // Start with the longest lessons, so that no thread is left working alone at the end.
     topics.sort_by_cached_key(|topic| {
         Reverse(std::fs::metadata(lesson_path(topic.id)).map(|it| it.len()).ok())
     });
@@ -391,7 +403,7 @@ fn walk_lesson(lesson: &Walked, laws: &[Law], outcome: &mut Outcome) {
     for (place, (step, staging)) in staged.lesson.steps.iter().zip(&staged.staging).enumerate() {
         let at = At { lesson, place, step, staging };
         let laws: Vec<&Law> = laws.iter().filter(|law| step.moment.is_some() || !law.needs_run).collect();
-        // The walk's own moves may panic too. It then goes on at the next step.
+        // Driving the model may also panic outside a law. In that case, continue with the next step.
         let mut of_walk = Outcome::default();
         let has_returned = of_walk.call("the walk", lesson, &format!("/{}", at.id()), || {
             walk_step(&mut Visit { at, model: &mut model, state: None }, &laws, outcome);
@@ -441,7 +453,7 @@ fn walk_step(visit: &mut Visit<'_>, laws: &[&Law], outcome: &mut Outcome) {
         visit.state = None;
     }
     let is_goal = at.step.moment.as_ref().is_some_and(|moment| moment.solution.is_some());
-    // Backwards, since the moves begin at the first wrong answer.
+    // Go in reverse to end on the first wrong answer, where the laws that modify the model start.
     for nth in (0..at.step.choices.len()).rev().filter(|nth| is_goal || Some(*nth) != at.choice(true)) {
         visit.go(State::Chosen(nth));
         look(visit.model, &[Stop::Chosen]);
@@ -460,7 +472,7 @@ fn walk_step(visit: &mut Visit<'_>, laws: &[&Law], outcome: &mut Outcome) {
             (*visit.model, visit.state) = (learner(at.lesson.topic.id), None);
         }
     }
-    // A text is reached from the answered step before it.
+    // Leave this step answered if a text step follows, since that is how a learner reaches the text.
     let (staged, next) = (&at.lesson.staged, at.place + 1);
     if next < staged.lesson.steps.len() && staged.kind(next) == StepKind::Text {
         visit.go(State::Answered);
