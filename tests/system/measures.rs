@@ -40,7 +40,7 @@ fn runs() -> Vec<(&'static str, Engine)> {
 }
 
 #[test]
-fn stretches_add_up_to_the_statistics_of_every_scene() {
+fn interval_counts_sum_to_the_totals_in_every_scene() {
     for (scene, engine) in runs() {
         let trace = engine.trace();
         let flows = Flows::of(trace, &trips(trace));
@@ -103,7 +103,7 @@ fn retries(scene: &str, trace: &Trace) -> BTreeSet<MessageId> {
 }
 
 #[test]
-fn retries_and_duplicates_are_those_of_the_raw_trace_of_every_scene() {
+fn retry_and_duplicate_counts_match_the_raw_trace_in_every_scene() {
     let mut retries_of: BTreeMap<&str, usize> = BTreeMap::new();
     let mut doubled_at_all = 0;
     let stream = [("circuit.sharing", 1), ("circuit.sender", 1), ("circuit.room", 3), ("circuit.load", 95)];
@@ -136,7 +136,7 @@ fn retries_and_duplicates_are_those_of_the_raw_trace_of_every_scene() {
 }
 
 #[test]
-fn queues_are_as_deep_as_the_engine_says_at_every_turn() {
+fn plotted_queue_depths_match_the_engine_gauges_at_every_turn() {
     let settings = Settings {
         assume: [("bandwidth".to_owned(), false)].into(),
         dials: [("bandwidth.capacity".to_owned(), 2_000), ("bandwidth.queue".to_owned(), 100_000)].into(),
@@ -180,7 +180,7 @@ fn queues_are_as_deep_as_the_engine_says_at_every_turn() {
 }
 
 #[test]
-fn costs_of_every_scene_are_those_of_its_raw_sends_receives_and_frames() {
+fn cpu_energy_and_money_costs_match_the_raw_trace_in_every_scene() {
     // The processor draws 2 W. A byte costs 10 nJ and 5 millionths of a euro, and a frame costs 4 millionths.
     let dials = [
         ("transport-cost.message", 1_000),
@@ -231,7 +231,7 @@ fn costs_of_every_scene_are_those_of_its_raw_sends_receives_and_frames() {
 }
 
 #[test]
-fn a_question_has_the_answer_that_came_of_it() {
+fn requests_are_paired_with_the_replies_they_caused() {
     let engine = run("cascade", &[], &[]);
     let trace = engine.trace();
     let all = trips(trace);
@@ -286,7 +286,7 @@ impl Program for Moody {
 }
 
 #[test]
-fn without_numbers_an_answer_is_what_is_sent_when_the_question_comes() {
+fn unnumbered_request_is_paired_with_the_reply_sent_on_its_arrival() {
     let beacon =
         crate::players::beacon(Topology::mesh(2, Duration::millis(2)), Duration::millis(1), 500, Vec::new());
     let setup = Setup { spawn: Arc::new(|_| Box::new(Moody { asked: 0 })), ..beacon };
@@ -302,7 +302,7 @@ fn without_numbers_an_answer_is_what_is_sent_when_the_question_comes() {
 }
 
 #[test]
-fn a_timeout_is_counted_as_by_hand_and_every_answer_is_in_the_histogram() {
+fn timeout_outcomes_and_histogram_match_direct_counts() {
     let engine = run("telemetry", &["reliable", "latency"], &[("reliable.loss", 200_000)]);
     let trace = engine.trace();
     let all = trips(trace);

@@ -125,7 +125,7 @@ static SEEN: LazyLock<Vec<(&str, Seen)>> = LazyLock::new(|| {
 });
 
 #[test]
-fn the_table_has_the_labels_of_each_scene() {
+fn label_table_matches_the_labels_used_by_each_scene() {
     let listed = |word: &str| {
         let word = word.trim_start_matches('~');
         // A program may put a measured value in a label. Such labels are displayed verbatim and are not
@@ -144,7 +144,7 @@ fn the_table_has_the_labels_of_each_scene() {
 }
 
 #[test]
-fn in_every_scene_each_id_means_itself_and_each_shown_name_its_node_or_event() {
+fn ids_and_display_names_resolve_correctly_in_every_scene() {
     let mut shadowed = String::new();
     for (scene, seen) in SEEN.iter() {
         assert!(seen.changed.is_empty(), "{scene}: {:?}", seen.changed);
@@ -155,7 +155,7 @@ fn in_every_scene_each_id_means_itself_and_each_shown_name_its_node_or_event() {
 }
 
 #[test]
-fn no_label_of_a_built_in_or_released_lesson_is_read_as_another() {
+fn labels_in_built_in_and_released_lessons_resolve_to_themselves() {
     let (mut read, mut changed) = (0, BTreeSet::new());
     for (file, staged) in lessons() {
         let text = std::fs::read_to_string(&file).expect("a lesson");
@@ -190,7 +190,7 @@ fn step(scene: &str, lines: &str) -> String {
 }
 
 #[test]
-fn a_step_reads_the_same_in_shown_names_as_in_ids() {
+fn step_parses_identically_with_display_names_and_with_ids() {
     for (scene, shown, ids) in [
         (
             "addresses",
@@ -221,7 +221,7 @@ fn a_step_reads_the_same_in_shown_names_as_in_ids() {
 }
 
 #[test]
-fn what_is_listed_for_a_scene_can_be_written_in_a_lesson() {
+fn every_name_listed_for_a_scene_is_accepted_in_a_lesson() {
     for scene in scenes::ALL {
         let listing = Listing::of(&RunSpec::of(scene));
         assert!(!listing.nodes.is_empty() && !listing.events.is_empty(), "{}", scene.id);
@@ -251,7 +251,7 @@ fn what_is_listed_for_a_scene_can_be_written_in_a_lesson() {
 }
 
 #[test]
-fn all_errors_of_a_file_come_at_once_each_with_the_nearest_names() {
+fn linter_reports_all_errors_together_with_name_suggestions() {
     let text = "\
 # Moving
 
@@ -320,7 +320,7 @@ picture: waits; by = Karol
 }
 
 #[test]
-fn a_node_or_label_keeps_the_name_under_which_it_was_shown() {
+fn former_display_names_of_nodes_and_labels_still_resolve() {
     let names = |id| Names::of(&RunSpec::of(scenes::find(id).unwrap()));
     assert_eq!(names("ghost").node("Record").unwrap(), names("ghost").node("Storage").unwrap());
     for text in ["ran 1 for Bob", "ran Bob's call 1"] {
@@ -329,7 +329,7 @@ fn a_node_or_label_keeps_the_name_under_which_it_was_shown() {
 }
 
 #[test]
-fn the_text_on_an_arrow_leads_to_its_label() {
+fn linter_suggests_the_message_label_when_given_its_arrow_text() {
     let listing = Listing::of(&RunSpec::of(scenes::find("addresses").unwrap()));
     let record = listing.events.iter().find(|it| it.written == "send \"record\" at Directory").unwrap();
     assert_eq!(record.about, "its arrow says “address”");
@@ -340,7 +340,7 @@ fn the_text_on_an_arrow_leads_to_its_label() {
 }
 
 #[test]
-fn settings_with_a_comma_between_them_are_told_the_separator() {
+fn linter_suggests_semicolons_for_comma_separated_settings() {
     let text = step("in-doubt", "set: in-doubt.third = no, in-doubt.crash = never\nuntil: the end");
     let report = lesson_file::lint("own.md", &text).to_string();
     assert!(report.contains("holds several settings; put `;` between them"), "{report}");
@@ -348,7 +348,7 @@ fn settings_with_a_comma_between_them_are_told_the_separator() {
 }
 
 #[test]
-fn a_line_that_cannot_be_read_draws_no_further_error() {
+fn malformed_line_causes_no_cascading_errors() {
     let lesson = include_str!("../../examples/retries.md");
     for (line, text) in (1..).zip(lesson.lines()) {
         let Some((key, value)) = text.split_once(": ").filter(|_| (15..=34).contains(&line)) else {

@@ -57,7 +57,7 @@ fn is_struck(picture: &NetworkPicture, label: &lightcone::diagram::Label) -> boo
 }
 
 #[test]
-fn names_lie_on_no_link_where_the_scene_puts_its_nodes() {
+fn links_do_not_cross_labels_in_scenes_with_fixed_node_positions() {
     let mut read = 0;
     for scene in scenes::ALL {
         let mut model = Model::new(scene);
@@ -89,7 +89,7 @@ fn names_lie_on_no_link_where_the_scene_puts_its_nodes() {
 }
 
 #[test]
-fn every_queue_has_its_gauge_with_what_waits_and_nobody_inside_sees_it() {
+fn every_queue_has_a_size_gauge_that_is_hidden_in_the_node_view() {
     let mut model = model("clock-sync");
     model.update(Msg::Assume("bandwidth".to_owned(), false));
     model.update(Msg::Dial("bandwidth.capacity".to_owned(), 400));
@@ -122,7 +122,7 @@ fn every_queue_has_its_gauge_with_what_waits_and_nobody_inside_sees_it() {
 }
 
 #[test]
-fn agencies_are_outlined_named_and_heard() {
+fn agencies_have_outlines_labels_and_accessible_names() {
     let mut model = model("last-write-wins");
     assert!(picture(&model, WIDE, ViewAs::Outside).agencies.is_empty());
     model.update(Msg::Assume("administrator".to_owned(), false));
@@ -172,7 +172,7 @@ fn a_handover_is_drawn_until_it_is_done() {
 }
 
 #[test]
-fn a_map_without_room_is_drawn_all_the_same() {
+fn network_is_drawn_without_panicking_at_tiny_sizes() {
     let mut waits = 0;
     for scene in scenes::ALL {
         let mut model = Model::new(scene);
@@ -229,7 +229,7 @@ fn in_every_scene_no_card_covers_a_node_or_leaves_the_picture() {
 }
 
 #[test]
-fn a_wall_stands_between_the_sides_of_a_partition() {
+fn partition_line_separates_the_two_node_groups() {
     let mut model = model("clock-sync");
     let group = vec![NodeId(0), NodeId(1)];
     model.update(Msg::Act(Act::Partition { group: group.clone(), one_way: false }));
@@ -249,7 +249,7 @@ fn a_wall_stands_between_the_sides_of_a_partition() {
 }
 
 #[test]
-fn a_chip_can_be_hit_and_its_loss_leaves_a_cross_that_no_node_sees() {
+fn message_is_clickable_and_its_loss_mark_is_hidden_in_the_node_view() {
     let mut model = model("crossed-letters");
     steps(&mut model, 1);
     let (shown, flight) = (world(&model, STAGES[0]), model.engine().in_flight()[0]);

@@ -166,7 +166,7 @@ fn names(things: &[Thing]) -> String {
 }
 
 #[test]
-fn the_button_leads_through_the_module_in_which_the_learner_switches_draws_and_steps() {
+fn next_button_leads_through_every_activity_of_the_learning_path() {
     let puzzles = games::puzzles().into_iter().filter(|puzzle| puzzle.id == "oven").collect();
     let mut profile = Profile { puzzles, ..Profile::default() };
     assert!(!profile.ask(|learner| learner.has_begun()));
@@ -191,7 +191,7 @@ fn the_button_leads_through_the_module_in_which_the_learner_switches_draws_and_s
 }
 
 #[test]
-fn the_lab_needs_eight_ticks_and_can_be_passed() {
+fn lab_requires_all_eight_tasks_but_can_be_skipped() {
     let mut profile = Profile::of(&[(debris::TICKS, &Vec::from_iter(fallacies().skip(1)).join(" "))]);
     profile.finish(Thing::Lesson("vendor"));
     assert_eq!(profile.next(None), Thing::Lab);
@@ -199,7 +199,7 @@ fn the_lab_needs_eight_ticks_and_can_be_passed() {
 }
 
 #[test]
-fn each_incident_is_a_question_under_its_name_after_three_beats_at_most() {
+fn each_incident_has_a_named_question_with_at_most_three_beats() {
     let incidents = Vec::from_iter(path::parts().into_iter().filter_map(|part| part.incident));
     assert_eq!(incidents.len(), 3);
     for ((id, step), name) in incidents.into_iter().zip(["MSS-23", "MSS-17", "Antarctica"]) {
@@ -212,7 +212,7 @@ fn each_incident_is_a_question_under_its_name_after_three_beats_at_most() {
 }
 
 #[test]
-fn an_outcome_is_met_by_a_right_first_answer_and_names_a_step_to_revisit() {
+fn learning_outcome_needs_a_correct_first_answer_and_links_to_a_step() {
     let ending = lesson(ENDING.id);
     assert_eq!(Vec::from_iter(OUTCOMES.iter().map(|outcome| outcome.question)), ending.ids.all());
     assert_eq!(ENDING.steps(), OUTCOMES.len());
@@ -232,7 +232,7 @@ fn an_outcome_is_met_by_a_right_first_answer_and_names_a_step_to_revisit() {
 }
 
 #[test]
-fn the_ready_courses_are_the_module_and_its_parts_in_built_in_lessons() {
+fn ready_made_courses_cover_the_module_with_built_in_lessons() {
     let ids = |(title, text): (String, String)| {
         let list = List::parse(&text);
         assert_eq!((&list.title, &list.problems[..], list.write()), (&title, &[][..], text));
@@ -255,14 +255,14 @@ fn the_ready_courses_are_the_module_and_its_parts_in_built_in_lessons() {
 }
 
 #[test]
-fn in_a_teachers_course_the_next_thing_follows_the_list() {
+fn next_activity_follows_the_lesson_list_of_a_custom_course() {
     let mut profile = Profile::of(&[(LAST_LESSON, "raft"), ("progress-batch", "one+ >two+")]);
     profile.listed = vec!["gossip", "batch", "fallacies"];
     assert_eq!(names(&profile.follow(profile.next(None), Thing::Map)), "gossip fallacies");
 }
 
 #[test]
-fn a_later_visit_goes_on_with_the_work_under_way() {
+fn returning_learner_resumes_the_lesson_in_progress() {
     let under_way = Profile::of(&[(LAST_LESSON, "gossip"), ("progress-gossip", "one+ >two summary")]);
     assert_eq!(under_way.address(), "#gossip");
     assert_eq!(under_way.ask(|learner| learner.place_in("gossip")), Some((2, 3)));
@@ -278,7 +278,7 @@ fn a_later_visit_goes_on_with_the_work_under_way() {
 }
 
 #[test]
-fn a_learner_with_a_finished_lesson_is_not_sent_to_the_dares_nor_past_the_module() {
+fn learner_with_a_finished_lesson_skips_dares_but_not_the_core_module() {
     for done in ["gossip", "raft"] {
         let progress = format!("progress-{done}");
         assert_eq!(

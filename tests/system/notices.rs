@@ -18,7 +18,7 @@ const BUILD_ONLY: &[&str] = &["cc", "cfg_aliases", "rustc_version", "rustversion
 type Crate<'t> = (&'t str, &'t str);
 
 #[test]
-fn every_shipped_crate_has_its_notice() {
+fn every_shipped_crate_has_a_licence_notice() {
     let missing = missing(NOTICES);
     assert!(
         missing.is_empty(),
@@ -27,7 +27,7 @@ fn every_shipped_crate_has_its_notice() {
 }
 
 #[test]
-fn a_missing_crate_version_or_text_is_caught() {
+fn notice_check_detects_a_missing_crate_version_or_licence_text() {
     let entry = NOTICES.split("\n- ").find(|entry| entry.starts_with("package_name: rawzip\n")).expect("it");
     let (head, _) = entry.split_once("text: ").expect("its text");
     for wrong in [String::new(), entry.replace("version: ", "version: 9"), format!("{head}text: NOT FOUND")] {

@@ -216,7 +216,7 @@ pub fn no_lane_moves_when_a_node_appears(visit: &mut Visit<'_>) -> Vec<String> {
 }
 
 #[test]
-fn both_axes_of_waits_hold_still_through_a_reveal() {
+fn axes_of_the_waits_chart_stay_fixed_when_the_answer_is_revealed() {
     let lesson = crate::course::lesson("timeouts").lesson;
     let (mut model, mut compared) = (learner("timeouts"), 0);
     let scale = |model: &Model| -> Vec<f64> {
@@ -244,7 +244,7 @@ fn both_axes_of_waits_hold_still_through_a_reveal() {
 }
 
 #[test]
-fn a_nodes_view_and_its_answer_share_their_axis() {
+fn time_axis_stays_fixed_when_an_answer_leaves_the_node_view() {
     let text = one_step("asked at: 1.5 s\nas: G\nabout: S\nwindow: 0.9 s to 2.5 s\nuntil: 2.5 s");
     let mut model = with_text(&text.replace("Text.", "- No\n- **Yes**"));
     let places = |model: &Model| SIZES.map(|(size, _)| staged(model, size).picture.frame.x(1.2e9).round());
@@ -258,7 +258,7 @@ fn a_nodes_view_and_its_answer_share_their_axis() {
 }
 
 #[test]
-fn a_send_runs_on_to_a_question_mark_only_while_it_is_under_way() {
+fn message_points_to_a_question_mark_only_while_in_flight() {
     for (asked, kind, says) in
         [("send at G", "open", "next at Vega"), ("receive at S", "ring", "is about Kourou")]
     {
@@ -272,7 +272,7 @@ fn a_send_runs_on_to_a_question_mark_only_while_it_is_under_way() {
 }
 
 #[test]
-fn missing_goods_are_marked_on_the_customer_and_not_before_their_loss() {
+fn lost_goods_are_marked_on_the_customer_lane_no_earlier_than_the_loss() {
     let model = with_text(
         "# Own\n\nscene: fallacies\n\n## Look\n\n```run\nset: drop send \"goods 2\" at shop\nuntil: the end\n```\n",
     );
@@ -286,7 +286,7 @@ fn missing_goods_are_marked_on_the_customer_and_not_before_their_loss() {
 }
 
 #[test]
-fn a_steps_harm_replaces_the_scenes_and_the_linter_finds_what_cannot_be_marked() {
+fn harm_key_overrides_the_failure_mark_and_linter_rejects_invalid_marks() {
     let model = with_lines("until: the end\nharm: misled = decide at G");
     let marks = model.broken();
     let [mark] = &marks[..] else { panic!("{marks:?}") };

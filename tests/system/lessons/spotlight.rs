@@ -49,7 +49,7 @@ pub fn an_open_question_is_lit_alike_without_its_facts_and_rings(sight: &Sight<'
 }
 
 #[test]
-fn a_loss_lights_its_own_order_and_a_hairline_is_labelled_when_pointed_at() {
+fn loss_highlights_related_messages_and_hover_labels_a_dimmed_one() {
     let model = super::captions::with_text(
         "# Own\n\nscene: fallacies\n\n## Look\n\n```run\nset: drop send \"goods 2\" at shop\nwindow: 0 s to 9 s\nuntil: the end\n```\n",
     );

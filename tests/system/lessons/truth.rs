@@ -54,7 +54,7 @@ pub(super) fn stops_short(model: &Model) -> bool {
 }
 
 #[test]
-fn a_switch_shows_the_same_whichever_was_flipped_before() {
+fn switch_caption_does_not_depend_on_earlier_flips() {
     let mut used = asked("d223fa9d/fallacies", "switches");
     for row in screen::flips(&used).into_iter().rev() {
         let mut fresh = asked("d223fa9d/fallacies", "switches");
@@ -68,7 +68,7 @@ fn a_switch_shows_the_same_whichever_was_flipped_before() {
 }
 
 #[test]
-fn a_message_to_a_crashed_node_is_lost_when_it_is_due() {
+fn message_to_a_crashed_node_is_drawn_as_lost_once_it_is_due() {
     let mut model = asked("in-doubt", "freeze");
     show_lanes(&mut model);
     let go_to = |model: &mut Model, millis| {
@@ -86,7 +86,7 @@ fn a_message_to_a_crashed_node_is_lost_when_it_is_due() {
 }
 
 #[test]
-fn next_keeps_a_goal_to_which_the_run_is_still_playing() {
+fn leaving_a_solved_goal_during_playback_still_awards_the_point() {
     let mut model = asked("d223fa9d/models", "spoil");
     assert_eq!(model.shown_name(model.hand_node()), "Lyra");
     model.update(Msg::Guide(LessonMsg::Calm(false)));
@@ -98,7 +98,7 @@ fn next_keeps_a_goal_to_which_the_run_is_still_playing() {
 }
 
 #[test]
-fn a_decision_names_its_votes_where_the_board_does_not_show_them() {
+fn pbft_decision_names_its_phase_and_view_if_its_votes_are_not_shown() {
     let results = |step| -> Vec<String> {
         shown(&solved("d223fa9d/pbft", step), DESKTOP)
             .twin
@@ -112,7 +112,7 @@ fn a_decision_names_its_votes_where_the_board_does_not_show_them() {
 }
 
 #[test]
-fn a_refuted_offset_is_shown_with_the_exchange_that_refutes_it() {
+fn wrong_ntp_offset_is_shown_with_the_exchange_that_disproves_it() {
     let mut model = asked("ntp", "four-stamps");
     let program = model.program().expect("a program").replace("t3 - t4;", "t3 - t4 + 100;");
     model.run_program(&program, false);
@@ -127,7 +127,7 @@ fn switch_off(model: &mut Model, fault: &str) {
 }
 
 #[test]
-fn a_flipped_switch_plays_from_its_effect_to_the_result() {
+fn flipping_a_switch_animates_to_the_same_result_as_reduced_motion() {
     for row in screen::flips(&asked("d223fa9d/fallacies", "switches")) {
         let (mut calm, mut playing) =
             (asked("d223fa9d/fallacies", "switches"), asked("d223fa9d/fallacies", "switches"));
@@ -142,7 +142,7 @@ fn a_flipped_switch_plays_from_its_effect_to_the_result() {
 }
 
 #[test]
-fn a_second_switch_changes_the_caption() {
+fn caption_reports_when_two_switches_are_off() {
     let rows = screen::flips(&asked("d223fa9d/fallacies", "switches"));
     for first in &rows {
         let mut model = asked("d223fa9d/fallacies", "switches");
@@ -159,7 +159,7 @@ fn a_second_switch_changes_the_caption() {
 }
 
 #[test]
-fn the_message_that_a_switch_s_caption_quotes_is_labelled() {
+fn message_quoted_in_a_fault_caption_is_labelled_in_the_diagram() {
     for (fault, wanted) in
         [("secure", "charge 1"), ("administrator", "no “charge”"), ("homogeneous", "charge 1")]
     {
@@ -174,7 +174,7 @@ fn the_message_that_a_switch_s_caption_quotes_is_labelled() {
 }
 
 #[test]
-fn the_answer_moves_the_cut_whatever_was_tried_before() {
+fn answering_makes_the_cut_consistent_despite_earlier_drags() {
     let mut model = asked("audit", "mend-the-cut");
     let sum = |model: &Model| shown(model, DESKTOP).twin.rows.pop().expect("a sum");
     assert_eq!(sum(&model), ["Sum", "inconsistent cut", "330 kg"]);
@@ -191,7 +191,7 @@ fn drawn(model: &Model, size: (f64, f64), class: &str) -> Vec<String> {
 }
 
 #[test]
-fn a_repaired_log_is_acknowledged() {
+fn repaired_raft_log_shows_an_acknowledgement() {
     let model = solved("raft-votes", "consistency-check");
     assert_eq!(drawn(&model, DESKTOP, "log-message"), ["✓ ack"]);
     assert_eq!(drawn(&model, PHONE, "log-message"), ["✓"]);
@@ -203,7 +203,7 @@ fn an_overwritten_entry_shows_its_command_on_a_phone() {
 }
 
 #[test]
-fn the_reply_to_a_heartbeat_is_an_ack_on_its_chip_and_in_sentences() {
+fn heartbeat_reply_is_called_ack_in_labels_and_descriptions() {
     let model = solved("448f7403/raft", "overwritten");
     let trace = model.trace();
     let sent = trace.events().find(|event| trace.label_word(*event) == "alive").expect("a reply");
@@ -212,7 +212,7 @@ fn the_reply_to_a_heartbeat_is_an_ack_on_its_chip_and_in_sentences() {
 }
 
 #[test]
-fn a_state_that_a_step_hides_is_on_no_card_of_the_world() {
+fn state_hidden_by_a_step_is_omitted_from_world_view_cards() {
     let model = solved("448f7403/cascade", "places");
     let mut view = model.world_view(DESKTOP);
     let is_told =
@@ -223,7 +223,7 @@ fn a_state_that_a_step_hides_is_on_no_card_of_the_world() {
 }
 
 #[test]
-fn the_lessons_prose_has_curly_quotes_like_the_captions() {
+fn lesson_prose_uses_curly_quotes() {
     let files = crate::source::files(&["md"]);
     let lessons: Vec<_> = files.iter().filter(|file| file.path.starts_with("www/lessons/")).collect();
     assert!(!lessons.is_empty());
