@@ -1,4 +1,5 @@
-//! Challenges as lessons: the seven built-in files, a teacher's own, the best score, and hand-ins.
+//! Tests of programming challenges as lessons: the seven built-in challenges, custom ones written by
+//! teachers, best scores, and the grading of hand-ins.
 
 use lightcone::app::hand_in::{Best, Draft, Gradebook, HandIn, Outcome};
 use lightcone::app::screen::{self, Next};
@@ -50,7 +51,7 @@ fn graded(files: &[String], staged: &StagedLesson) -> Gradebook {
     book
 }
 
-/// A right text for `ids` that sends two needless messages for each call.
+/// Returns a correct solution to the `ids` challenge that sends two unnecessary messages per call.
 fn talkative() -> String {
     let sends = "net.send_others(Message::Hello);\n        self.disk += 1;";
     text("ids", "right")
@@ -58,7 +59,8 @@ fn talkative() -> String {
         .replace("self.disk += 1;", sends)
 }
 
-/// A teacher's lesson on `ids`, with these blocks behind a first text that forgets its counter.
+/// Builds a custom lesson for the `ids` challenge, with the Markdown `blocks` appended. Its starter program
+/// loses its counter in a crash.
 fn own(blocks: &str) -> String {
     let first =
         text("ids", "right").replace("Node { disk: u64 }", "Node { last: u64 }").replace(".disk", ".last");
@@ -98,7 +100,8 @@ fn par_is_met_by_the_plain_solution_with_little_to_spare() {
         let staged = lesson(topic.id);
         let (task, par) = (task(&staged), task(&staged).par.expect("a par"));
         let run = task.run_of(&text(task.workload.name, "right")).expect("the same header");
-        // Only the score runs: the tests of the judge hold that these texts pass the others.
+        // Simulate only the runs that are scored. The judge's tests check that these solutions pass the other
+        // runs.
         let score = challenge::score(&run);
         let bytes = score.bytes.map(|bytes| bytes * 3 / 2);
         let loosest = Score { tenths: score.tenths * 6 / 5, ms: score.ms * 6 / 5 + 5, bytes, ..score };
@@ -175,7 +178,7 @@ fn another_header_earns_nothing_on_the_page() {
 
 #[test]
 fn the_grader_submits_again_and_believes_no_stored_score() {
-    // A page whose lesson has no faults gives its marks to a wrong text.
+    // If the lesson is edited to disable faults, the page awards its point to an incorrect program.
     let sheltered = |text: &str| text.replace("// workload: ids", "// workload: ids\n// faults: none");
     let evidence_of = |first: &str, text: &str| {
         let mut model = learner(&lesson_file::read("challenge-ids.md", first).expect("a lesson"));
@@ -244,7 +247,7 @@ fn a_hand_in_holds_typed_texts_and_the_whole_course_with_all_challenges_fits_int
     assert!(work.progress.lessons().all(|id| again.progress.store(id) == work.progress.store(id)));
     assert!(syllabus::challenges().all(|topic| again.progress.has_point(topic.id, "solve")));
 
-    // An assignment of one challenge keeps its texts.
+    // A hand-in for a single challenge is small enough to keep its program sources.
     let mut small = hand_in(&model);
     small.drafts.push(work.drafts[5].clone());
     let again = HandIn::unpack(&small.clone().pack(4_000).expect("it fits")).expect("it unpacks");

@@ -1,4 +1,5 @@
-//! Translations: a pseudo-language finds English that escapes in scenes and pictures, and no run depends on the language.
+//! Tests of translation. Pseudo-localisation finds untranslated English in scenes and diagrams, and
+//! simulation results must not depend on the language.
 
 use std::collections::BTreeSet;
 
@@ -14,16 +15,18 @@ use lightcone_words::{
 use crate::cards::variants;
 use crate::source::files;
 
-/// Words that are the same in every language: units, and the id of the node that a fault adds.
+/// Words that are never translated: unit symbols and the ID of the attacker node.
 const SYMBOLS: &[&str] = &["ms", "ns", "kB", "kbit", "MB", "GB", "ppm", "lbf", "kg", "attacker"];
 
-/// The lessons that draw a history, whose operations are identifiers.
+/// IDs of the scenes whose lessons draw an operation history. There, `read` and `write` are identifiers and
+/// are not translated.
 const WITH_HISTORY: [&str; 5] = ["deposed", "promises", "raft", "two-questions", "vendor"];
 
-/// So many turns of each variant of a scene are looked at.
+/// Maximum number of simulation turns to inspect in each variant of a scene.
 const TURNS: usize = 400;
 
-/// The English catalogue, with all that the built one has.
+/// Assembles the English string catalogue from the source files, including every entry of the catalogue that
+/// the build produces.
 pub fn catalogue() -> String {
     let mut all = String::new();
     for file in files(&["txt"]) {
@@ -36,7 +39,8 @@ pub fn catalogue() -> String {
     all
 }
 
-/// The catalogue with a Cyrillic letter for each Latin one outside placeholders.
+/// Pseudo-translates a string catalogue by replacing each Latin letter outside placeholders with a Cyrillic
+/// one.
 pub fn pseudo(catalogue: &str) -> String {
     let text = |english: &str| {
         let mut is_placeholder = false;
@@ -50,7 +54,8 @@ pub fn pseudo(catalogue: &str) -> String {
     entries(catalogue).fold(String::new(), |all, (name, english)| all + name + ": " + &text(english) + "\n")
 }
 
-/// Runs `test` on a thread of its own, since a translation stays with its thread.
+/// Runs `test` with a translation installed. Uses a new thread, because the installed translation is
+/// thread-local.
 fn with_translation<T: Send>(english: &str, translated: &str, test: impl FnOnce() -> T + Send) -> T {
     std::thread::scope(|scope| {
         let thread = scope.spawn(|| {
@@ -66,7 +71,7 @@ fn in_pseudo<T: Send>(test: impl FnOnce() -> T + Send) -> T {
     with_translation(&english, &pseudo(&english), test)
 }
 
-/// The words of two Latin letters or more that are no symbols.
+/// Returns the words in `text` that consist of at least two Latin letters and are not in `SYMBOLS`.
 fn english_words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|it: char| !it.is_ascii_alphabetic()).filter(|word| word.len() > 1 && !SYMBOLS.contains(word))
 }
@@ -100,7 +105,8 @@ fn names_with_the_same_english_keep_their_own_translations() {
     });
 }
 
-/// The texts of the cards as they stand, and the labels of their rows, which have yet to be translated.
+/// Collects the strings on the nodes' state panels. Displayed names and values are added to `texts`, and row
+/// labels, which are not yet translated, to `labels`.
 fn card_texts(engine: &Engine, texts: &mut BTreeSet<String>, labels: &mut BTreeSet<String>) {
     for card in engine.cards(engine.now()) {
         texts.insert(card.name);
@@ -122,7 +128,7 @@ fn card_texts(engine: &Engine, texts: &mut BTreeSet<String>, labels: &mut BTreeS
 fn names_labels_cards_and_chips_of_all_scenes_are_in_the_catalogue() {
     let lacking = in_pseudo(|| {
         let (mut formatted, mut exact, mut of_rows) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
-        // The words of a learner's program are shown as they are written.
+        // Strings in a learner's program are displayed untranslated.
         for spec in scenes::ALL.iter().flat_map(|scene| variants(scene)).filter(|it| it.program().is_none()) {
             let mut engine = spec.start();
             for turn in 0..TURNS {
@@ -164,14 +170,15 @@ fn watch(model: &mut Model) {
     }
 }
 
-/// What is written or spoken in an SVG.
+/// Returns the text content and the `aria-label` values of an SVG document.
 fn svg_texts(svg: &str) -> impl Iterator<Item = &str> {
     let spoken = svg.split("aria-label=\"").skip(1).filter_map(|rest| Some(rest.split_once('"')?.0));
     let tags = svg.split('<').filter(|tag| !tag.starts_with("style"));
     tags.filter_map(|tag| Some(tag.split_once('>')?.1)).chain(spoken)
 }
 
-/// The author's words in a `twin`, `outcome` or `harm` line, without its keys, settings and measures.
+/// Extracts the display text from a `twin`, `outcome` or `harm` line of a lesson file, omitting keys,
+/// settings and placeholders.
 fn shown_parts(line: &str) -> Vec<&str> {
     let mut parts = line.split_once(": ").map_or("", |(_, value)| value).split(';');
     let title = parts.next().and_then(|first| first.split(" = ").next());
@@ -189,7 +196,7 @@ fn no_english_escapes_in_the_pictures_of_lessons() {
         for topic in syllabus::topics() {
             let staged = crate::players::learner::read_lesson(topic.id);
             let (scene, lesson) = (staged.scene, &staged.lesson);
-            // The lesson itself is English here.
+            // The lesson file is not translated in this test, so its own strings may be English.
             let looks = lesson.steps.iter().filter_map(|step| Some(&step.moment.as_ref()?.look));
             let own: Vec<String> = looks.flat_map(|look| &look.rings).map(|ring| ring.1.clone()).collect();
             let options =
@@ -201,7 +208,7 @@ fn no_english_escapes_in_the_pictures_of_lessons() {
             let named: Vec<String> =
                 named.flat_map(|(_, text)| english_words(text)).map(str::to_owned).collect();
             let file = std::fs::read_to_string(crate::course::lesson_path(topic.id)).expect("a lesson");
-            // Titles and outcomes are broken into lines, so they are known word by word.
+            // Titles and outcomes are wrapped when drawn, so match them word by word.
             let of_aids = file
                 .lines()
                 .filter(|line| ["twin", "outcome", "harm"].iter().any(|key| line.starts_with(key)));
@@ -226,7 +233,7 @@ fn no_english_escapes_in_the_pictures_of_lessons() {
                 if written.any(|it| it.text(&run).as_ref() == Some(&caption)) {
                     caption.clear();
                 }
-                // A program's words stay as they are, and so do its values and the place of its failure.
+                // A program's identifiers, strings, values and failure location are not translated.
                 let program = model.spec().program().map(|text| format!("{text} line true false"));
                 for text in pictures.iter().flat_map(|svg| svg_texts(svg)).chain([caption.as_str()]) {
                     seen += usize::from(text.contains(|it| ('а'..='я').contains(&it)));

@@ -1,4 +1,5 @@
-//! Laws of the large world, held against the engine and the trace: for the shop frame by frame, and for all small scenes.
+//! Checks the large *World* view (the network diagram) against the engine and the trace, frame by frame for
+//! the shop and at several points for every small scene.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,7 +24,7 @@ fn switches(faults: &[&str], defences: &[Defence]) -> Switches {
     }
 }
 
-/// Shows the frames of the shop's first seconds.
+/// Simulates the shop scene for `seconds` seconds and calls `look` with each rendered frame.
 fn play(switches: Switches, size: (f64, f64), seconds: u64, mut look: impl FnMut(&Engine, &ShopWorld)) {
     let spec = shop::round(1, switches);
     let (mut engine, mut ahead, mut ledger) = (spec.start(), spec.start(), Ledger::new(switches));
@@ -43,7 +44,7 @@ fn figures<'a>(drawing: &'a Drawing, class: &'a str) -> impl Iterator<Item = &'a
     drawing.layers.iter().flatten().filter(move |figure| figure.class == class)
 }
 
-/// The middle and radius of a node's disc.
+/// Returns the centre and radius of the circle that represents a node.
 fn disc(drawing: &Drawing, node: NodeId) -> (Point, f64) {
     let card = figures(drawing, "node-card").find(|figure| figure.hit == Some(Hit::Node(node)));
     match card.expect("a card").shapes[1].0 {
@@ -53,7 +54,7 @@ fn disc(drawing: &Drawing, node: NodeId) -> (Point, f64) {
 }
 
 fn assert_within_frame(drawing: &Drawing, case: &str) {
-    // An agency's outline stands off its nodes, and may run along the edge.
+    // An agency's outline is drawn with a margin around its nodes, so it may run along the edge of the frame.
     for figure in drawing.layers.iter().flatten().filter(|figure| figure.class != "agency") {
         let corners = |at: Point, x: f64, y: f64| vec![at, Point::new(at.x + x, at.y + y)];
         let points = figure.shapes.iter().flat_map(|(shape, _)| match shape {

@@ -1,11 +1,12 @@
-//! The rules of the architecture that Cargo cannot hold: which package may depend on which, and the order of modules
-//! inside a package.
+//! Checks the architecture rules that Cargo cannot enforce: the allowed dependencies between packages, and
+//! the layering of modules within a package.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::source::{File, code_of, comments_of, files, lines_like};
 
-/// Each package with those that it may depend on. It may also depend on whatever these may.
+/// The allowed dependencies, as `(package, packages it may depend on)`. Transitive dependencies are allowed
+/// too.
 const PACKAGES: &[(&str, &[&str])] = &[
     ("words", &[]),
     ("engine", &["words"]),
@@ -28,7 +29,7 @@ const PACKAGES: &[(&str, &[&str])] = &[
     ("workers", &["import", "judge", "pack"]),
 ];
 
-/// Crates that exist for the browser only.
+/// Third-party crates that are only for use in the browser.
 const BROWSER_CRATES: &[&str] = &[
     "any_spawner",
     "console_error_panic_hook",
@@ -40,10 +41,11 @@ const BROWSER_CRATES: &[&str] = &[
     "web-sys",
 ];
 
-/// The packages that may use them.
+/// The packages that may depend on the browser-only crates in `BROWSER_CRATES`.
 const BROWSER_PACKAGES: [&str; 2] = ["web", "workers"];
 
-/// Modules of one package, lowest first. None names a later one, in code or in documentation.
+/// Layering rules, as `(package, modules from lowest to highest)`. A module must not refer to a higher one in
+/// code or documentation.
 const ORDERS: &[(&str, &[&str])] = &[
     ("engine", &["base", "clocks", "sim"]),
     ("course", &["scenes", "explore"]),
@@ -54,7 +56,8 @@ const ORDERS: &[(&str, &[&str])] = &[
     ("diagram", &["board", "instruments"]),
 ];
 
-/// The folders of `web`, lowest first. None names a later one, and only the last knows the model.
+/// The layers of the `web` package, from lowest to highest. A layer must not refer to a higher one, and only
+/// the top layer may use `Model`.
 const FLOORS: [&str; 4] = ["kit", "shell", "screens", "session"];
 
 fn file(path: &str, text: &str) -> File {
@@ -103,7 +106,7 @@ fn each_floor_of_the_page_names_only_those_below_it() {
     let sources: Vec<&File> = files(&["rs"]).into_iter().filter(|it| package_of(&it.path) == "web").collect();
     let found: BTreeSet<String> =
         sources.iter().filter_map(|it| module_of(&it.path).into_iter().next()).collect();
-    // `start.rs` puts the floors together.
+    // `start.rs` connects the layers.
     assert_eq!(found, FLOORS.into_iter().chain(["start"]).map(str::to_owned).collect());
     let offences: Vec<String> = sources.into_iter().flat_map(floor_offences).collect();
     assert!(offences.is_empty(), "\n{}\n", offences.join("\n"));
@@ -118,14 +121,15 @@ fn a_way_up_from_a_floor_is_found() {
     );
     assert_eq!(found("shell", "fn f() { super::screens::view() }").len(), 1);
     assert_eq!(found("screens/a/b", "use crate::session::page::Page;").len(), 1);
-    // The package's root has the released paths.
+    // The crate root re-exports released paths, which must not be used to bypass the layering.
     assert_eq!(found("screens/a", "use crate::page::Page;").len(), 1);
     assert_eq!(found("screens/a", "use lightcone_app::{Model, Msg};").len(), 1);
     assert!(found("screens/a", "use super::b;\nuse crate::shell::host::Host; // No Model.").is_empty());
     assert!(found("session/a", "use crate::screens::puzzle;\nuse lightcone_app::Model;").is_empty());
 }
 
-/// Nearly every file of the session names `page`, so a name in the other direction closes a circle.
+/// Nearly every file in `session` imports `page`, so an import in the other direction would create a
+/// dependency cycle.
 #[test]
 fn the_handle_on_the_model_names_no_other_part_of_the_session() {
     let others = |file: &File| {
@@ -161,7 +165,7 @@ fn the_modules_of_the_simulator_form_no_circle() {
     assert!(circles(&circle[2..]).is_empty());
 }
 
-/// Each made-up source breaks one rule, but for the last.
+/// Runs the layering check on synthetic source files. Each file except the last violates exactly one rule.
 #[test]
 fn canaries_are_caught() {
     let cases: &[(&str, &str, &[&str])] = &[
@@ -209,14 +213,16 @@ fn may_depend(package: &str, on: &str) -> bool {
     direct.any(|it| *it == on || may_depend(it, on))
 }
 
-/// One sentence for each dependency of a manifest that the table does not allow, those of tests included.
+/// Returns an error message for each dependency in a Cargo manifest that the architecture rules forbid,
+/// including dev-dependencies.
 fn forbidden_dependencies(manifest: &File) -> Vec<String> {
     let package = package_of(&manifest.path);
     let is_forbidden = |name: &&str| match name.strip_prefix("lightcone-") {
         Some(other) => !may_depend(package, other),
         None => BROWSER_CRATES.contains(name) && !BROWSER_PACKAGES.contains(&package),
     };
-    // Natively the course calls the judge's interpreter. The page's main module must not link it.
+    // `course` may depend on `judge` for its interpreter on native targets only. The page's main WebAssembly
+    // module must not link it.
     let native =
         "[target.'cfg(not(target_arch = \"wasm32\"))'.dependencies]\nlightcone-judge.workspace = true";
     let text = if package == "course" { manifest.text.replace(native, "") } else { manifest.text.clone() };
@@ -225,7 +231,8 @@ fn forbidden_dependencies(manifest: &File) -> Vec<String> {
     names.filter(is_forbidden).map(|name| format!("`{package}` depends on `{name}`")).collect()
 }
 
-/// One sentence for each place that breaks a rule.
+/// Returns an error message for each forbidden reference in `sources`: to a higher module, to another fault,
+/// or to `TrueTime` from a node program.
 fn offences(sources: &[&File]) -> Vec<String> {
     let faults = faults(sources);
     let mut found = Vec::new();
@@ -235,7 +242,7 @@ fn offences(sources: &[&File]) -> Vec<String> {
         let orders = || ORDERS.iter().filter(|(it, _)| *it == package).map(|(_, order)| order.iter());
         let above: Vec<&str> =
             orders().flat_map(|it| it.skip_while(|it| *it != own).skip(1)).copied().collect();
-        // Splitting a file into tokens is slow, and most have no word that could offend.
+        // Tokenising is slow, so skip the many files that contain no banned word.
         let banned = if package == "programs" { &["TrueTime"][..] } else { &above };
         if package != "faults" && (banned.is_empty() || lines_like(&file.text, banned).is_empty()) {
             continue;
@@ -243,7 +250,7 @@ fn offences(sources: &[&File]) -> Vec<String> {
         let mut offence = |line: usize, what: String| found.push(format!("{}:{line}: {what}", file.path));
         let in_code = tokens(&code_of(&file.text));
         let in_docs = tokens(&doc_comments(&file.text));
-        // `super` is not resolved in documentation, whose text does not tell which module it is in.
+        // `super` is not resolved in doc comments, because their text does not identify the enclosing module.
         for Name { line, path } in
             names(&in_code, package, &module).into_iter().chain(names(&in_docs, package, &[]))
         {
@@ -265,7 +272,8 @@ fn offences(sources: &[&File]) -> Vec<String> {
     found
 }
 
-/// One sentence for each place at which a file of `web` reaches above its floor.
+/// Returns an error message for each reference from a file in the `web` package to a higher layer, or to
+/// `Model` outside the top layer.
 fn floor_offences(file: &File) -> Vec<String> {
     let module = module_of(&file.path);
     let below_top = &FLOORS[..FLOORS.len() - 1];
@@ -281,10 +289,10 @@ fn floor_offences(file: &File) -> Vec<String> {
     above.chain(models).map(|(line, what)| format!("{}:{line}: `{own}` names {what}", file.path)).collect()
 }
 
-/// The modules of the simulator that name one another in a circle or stand on such a circle, and what they name. What is
-/// for tests alone does not count.
+/// Returns the simulator modules that are part of a dependency cycle or depend on one, each mapped to its
+/// dependencies. Test-only code is ignored.
 fn circles(sources: &[&File]) -> BTreeMap<String, BTreeSet<String>> {
-    // The re-exports of `sim`, each with the module that defines it.
+    // Maps each name that `sim` re-exports to the module that defines it.
     let mut lent = BTreeMap::new();
     for file in sources.iter().filter(|it| it.path == "src/engine/sim.rs") {
         for item in code_of(&file.text).split("pub use ").skip(1) {
@@ -314,13 +322,15 @@ fn circles(sources: &[&File]) -> BTreeMap<String, BTreeSet<String>> {
     all
 }
 
-/// The modules of `faults` that define a catalogue entry. The others are tools for all faults.
+/// Returns the modules of the `faults` package that define a fault's `ENTRY` constant. The other modules are
+/// shared utilities.
 fn faults(sources: &[&File]) -> BTreeSet<String> {
     let is_fault = |it: &&File| package_of(&it.path) == "faults" && code_of(&it.text).contains("const ENTRY");
     sources.iter().copied().filter(is_fault).filter_map(|it| module_of(&it.path).into_iter().next()).collect()
 }
 
-/// `src/engine/sim/tape.rs` is in `engine`. Outside `src` and `www` the name is empty.
+/// Returns the package that contains `path`, such as `engine` for `src/engine/sim/tape.rs`. Returns an empty
+/// string for paths outside `src` and `www`.
 fn package_of(path: &str) -> &str {
     if path.starts_with("www/") {
         return "www";
@@ -328,13 +338,15 @@ fn package_of(path: &str) -> &str {
     path.strip_prefix("src/").and_then(|inside| inside.split_once('/')).map_or("", |(package, _)| package)
 }
 
-/// `src/engine/sim/tape.rs` is `sim`, `tape`. A package's root has an empty path.
+/// Returns a file's module path, such as `["sim", "tape"]` for `src/engine/sim/tape.rs`. The path of a crate
+/// root is empty.
 fn module_of(path: &str) -> Vec<String> {
     let parts = path.trim_end_matches(".rs").split('/').skip(2);
     parts.filter(|part| !["lib", "mod"].contains(part)).map(str::to_owned).collect()
 }
 
-/// The documentation alone: plain comments may speak of anything.
+/// Extracts the doc comments from Rust source. Ordinary comments are left out because the layering rules do
+/// not apply to them.
 fn doc_comments(rust: &str) -> String {
     let blank = |line: &str| {
         let start = line.trim_start();
@@ -343,7 +355,8 @@ fn doc_comments(rust: &str) -> String {
     comments_of(rust).lines().map(blank).collect::<Vec<_>>().join("\n")
 }
 
-/// A word, a `::`, or one other character, and the inline modules around it.
+/// A Rust source token (a word, `::` or any other single character), with its line number and enclosing
+/// inline modules.
 struct Token {
     text: String,
     line: usize,
@@ -391,14 +404,17 @@ fn tokens(code: &str) -> Vec<Token> {
     tokens
 }
 
-/// A path in the source, from its package's root.
+/// A Rust path found in a source file, resolved relative to the crate root.
 struct Name {
     line: usize,
     path: Vec<String>,
 }
 
-/// All paths that start at the root: with `crate`, the package's name, or enough of `super` (a `super` that stays below
-/// the root is resolved as well, which finds a fault's siblings).
+/// Finds all paths in `tokens` that start with `crate`, the crate's own name or `super`, and resolves them
+/// relative to the crate root.
+///
+/// A `super` path is resolved even if it does not reach the root, so that references to sibling modules, such
+/// as other faults, are found.
 fn names(tokens: &[Token], package: &str, module: &[String]) -> Vec<Name> {
     let mut found = Vec::new();
     for (place, token) in tokens.iter().enumerate() {
@@ -430,7 +446,8 @@ fn names(tokens: &[Token], package: &str, module: &[String]) -> Vec<Name> {
     found
 }
 
-/// Reads `a::b`, `a::{b, c::d}` or `*` behind `prefix`, and returns the place after it.
+/// Parses a use tree such as `a::b`, `a::{b, c::d}` or `*`, and appends each of its paths to `paths` with
+/// `prefix` prepended. Returns the index of the next token.
 fn tree(tokens: &[Token], mut place: usize, prefix: &[String], paths: &mut Vec<Vec<String>>) -> usize {
     let mut path = prefix.to_vec();
     while let Some(token) = tokens.get(place) {
@@ -455,6 +472,6 @@ fn tree(tokens: &[Token], mut place: usize, prefix: &[String], paths: &mut Vec<V
         place += 1;
     }
     paths.push(path);
-    // `as other` renames what was read already.
+    // Skip a trailing `as alias`, which only renames the path just parsed.
     if tokens.get(place).is_some_and(|next| next.text == "as") { place + 2 } else { place }
 }

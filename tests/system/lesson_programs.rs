@@ -1,4 +1,5 @@
-//! Lessons with a `program` block: their diffs, the linter, goals that are mended in the editor, and the sandbox's edits.
+//! Tests of lessons with a `program` block: applying diffs, linting, goals that require fixing the program in
+//! the editor, and editing in the sandbox.
 
 mod answers;
 mod hand_ins;
@@ -15,10 +16,12 @@ use lightcone::scenes::{self, sandbox};
 const LESSON: &str = include_str!("../../examples/counter.md");
 const WRONG: &str = "self.count += 1;";
 const RIGHT: &str = "self.count = self.count.max(number);";
-/// Ignores the first retry, and counts a later one.
+/// An incorrect fix that only the random fault search catches: it ignores the first retry but counts a later
+/// one.
 const SEARCH_REFUTES: &str = "if self.count == 0 || net.now > 600 { self.count += 1; }";
 
-/// The lesson at its goal, and the text to mend.
+/// Opens a lesson at its second step, where the learner must fix a program. Returns the model and the source
+/// of that program.
 fn goal(lesson: &str) -> (Model, String) {
     let mut model = Model::new(scenes::OPENING);
     model.update(Msg::Guide(LessonMsg::Show(true)));
@@ -84,7 +87,7 @@ fn the_run_of_a_false_fact_is_shown_with_its_reply() {
     ];
     for (otherwise, reply) in replies {
         let (mut model, given) = goal(&LESSON.replace(fact, &[fact, other, otherwise].concat()));
-        // Counts the retry alone, which the run without a loss does not have.
+        // This fix counts only the retry, so it fails in a run where no message is lost.
         let text = given.replace(WRONG, "if net.now > 300 { self.count = 1; }");
         model.run_program(&text, false);
         assert_eq!((model.guide().phase, model.program()), (Phase::Asked, Some(text.as_str())));
@@ -179,7 +182,7 @@ fn a_drop_finds_its_message_among_new_ones() {
 fn a_fact_about_another_run_uses_the_learners_text() {
     let lesson = LESSON.replace("hint:", "shows: memory Server.count = 1 if seed = 2\nhint:");
     let (mut model, given) = goal(&lesson);
-    // Counts only the retry, which the other run does not have.
+    // This fix counts only the retry, which does not occur in the other run.
     model.run_program(&given.replace(WRONG, "if net.now > 300 { self.count = number; }"), false);
     assert_eq!(model.guide().phase, Phase::Asked);
     model.run_program(&given.replace(WRONG, RIGHT), false);

@@ -1,12 +1,15 @@
-//! Right and wrong answers to each mend goal of the course, as learners would write them.
+//! Realistic correct and incorrect answers to each lesson step that asks the learner to fix a program.
 
-/// A goal, the code that its answers replace, and the answers.
+/// Correct and incorrect answers to a lesson step that asks for a code fix. Each answer replaces the snippet
+/// `old` in the step's program.
 pub struct Answers {
-    /// With a release in front, if only that edition and earlier ones have the goal.
+    /// The lesson ID. It is prefixed with a release, as in `d223fa9d/chain`, if the step exists only in that
+    /// release and earlier ones.
     pub lesson: &'static str,
     pub step: &'static str,
     pub old: &'static str,
-    /// These differ from the lesson's own mend, so they are searched.
+    /// Correct fixes. They differ from the lesson's own solution, so the grader runs its fault search on
+    /// them.
     pub right: &'static [&'static str],
     pub wrong: &'static [&'static str],
 }
@@ -332,7 +335,8 @@ pub const ALL: [Answers; 18] = [
     },
 ];
 
-/// A step, a fix that is right only for the nodes in its header, and the number of nodes that refutes it.
+/// Fixes that work for the node count in the program's header but fail with more nodes, as
+/// `(step ID, fix, node count at which it fails)`.
 pub const FOR_FEW_NODES: [(&str, &str, usize); 5] = [
     ("confirm-last", "if net.me == 3 || rest.is_empty() { net.send(0, Done(value)); }", 5),
     ("relay", "net.note(\"delivers\", id); for peer in 0..4 { net.send(peer, Message::News(id)); } }", 5),

@@ -1,4 +1,4 @@
-//! Hand-ins that answer a mend goal with a given text.
+//! Helpers that build hand-ins (a learner's submitted work) for lesson steps that ask for a code fix.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -11,7 +11,8 @@ pub fn goal<'l>(lesson: &'l StagedLesson, step: &str) -> &'l Moment {
     lesson.lesson.steps[lesson.ids.place(step).expect("a step")].moment.as_ref().expect("a run")
 }
 
-/// The evidence that the page records for a text.
+/// Returns the evidence string that the page stores for grading when a learner answers `goal` with the
+/// program `text`.
 pub fn evidence(goal: &Moment, text: &str) -> String {
     assert_eq!(sandbox::check(text), Ok(()), "{text}");
     let mut acts = Vec::new();
@@ -20,14 +21,14 @@ pub fn evidence(goal: &Moment, text: &str) -> String {
     format!("run acts={} text={}", URL_SAFE_NO_PAD.encode(acts), URL_SAFE_NO_PAD.encode(text))
 }
 
-/// The goal's text with `new` in place of `old`.
+/// Returns the source of the goal's program, with the single occurrence of `old` replaced by `new`.
 pub fn edited(goal: &Moment, old: &str, new: &str) -> String {
     let given = goal.run.program().expect("a program");
     assert_eq!(given.matches(old).count(), 1, "{old}");
     given.replace(old, new)
 }
 
-/// A book with one hand-in for each piece of evidence, not yet graded.
+/// Builds an ungraded gradebook that contains one hand-in for each evidence string.
 pub fn book(lesson: &StagedLesson, step: &str, evidence: impl IntoIterator<Item = String>) -> Gradebook {
     let mut book = Gradebook::default();
     for evidence in evidence {

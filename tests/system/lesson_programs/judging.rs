@@ -1,6 +1,7 @@
-//! How mends are graded: by facts and the fixed search, for today's goals and for one that was replaced.
+//! Tests that code fixes are graded by the lesson's assertions and a deterministic fault search, both for
+//! current goals and for one that was replaced.
 //!
-//! All answers to the course's goals are graded in `tests/sweeps/mends.rs`.
+//! `tests/sweeps/mends.rs` grades the full set of sample answers.
 
 use lightcone::app::hand_in::Outcome;
 use lightcone::app::{Progress, lesson_file};
@@ -18,7 +19,7 @@ fn grade(lesson: &StagedLesson, step: &str, evidence: String) -> Outcome {
     book.rows()[0].marks[0].outcome
 }
 
-/// The result of the step's text with `new` in place of `old`.
+/// Grades the step's program after replacing `old` with `new`.
 fn grade_edit(lesson: &StagedLesson, step: &str, old: &str, new: &str) -> Outcome {
     let goal = goal(lesson, step);
     grade(lesson, step, evidence(goal, &edited(goal, old, new)))
@@ -39,7 +40,8 @@ fn every_mend_goal_has_two_right_and_three_wrong_answers() {
     assert!(answers::ALL.iter().all(|it| it.right.len() >= 2 && it.wrong.len() >= 3));
 }
 
-/// A set-up that cannot be read, or that the lesson's own fix fails, would be left out silently.
+/// Checks that every extra grading case in `setups.txt` is used. A case is silently skipped if it cannot be
+/// parsed or if the lesson's own fix fails it.
 #[test]
 fn every_goal_has_set_ups_and_each_is_in_force() {
     let list = include_str!("../../../src/course/lesson/setups.txt");
@@ -92,7 +94,7 @@ fn the_facts_alone_judge_where_the_lessons_own_mend_fails_the_search() {
 fn answers_to_the_former_gossip_goal_keep_their_point_if_they_are_right() {
     const LIMIT: &str = "if self.rounds < 2 { net.timer(\"round\", 300); }";
     let staged = lesson("d223fa9d/gossip");
-    // The step before the goal still runs the text that the goal began with.
+    // The preceding step still runs the starter program of the former goal.
     let before = goal(&staged, "die-out");
     let graded = |new: &str| {
         let text = before.run.program().expect("a program").replace(LIMIT, new);
@@ -121,7 +123,8 @@ fn work_on_the_former_gossip_goal_or_its_successor_counts_in_the_first_edition_t
         ("fill-gap", former("true"), Outcome::Passed),
         ("fill-gap", filled, Outcome::Passed),
     ] {
-        // Only the first edition has `left-out`, so a run there makes it count.
+        // The step `left-out` exists only in the first edition, so work on it makes the grader use that
+        // edition.
         let mut book = book(&present, &format!("left-out+ run\n- {step}"), [evidence]);
         book.grade_lesson(&present);
         for mut work in book.earlier_work(&present) {

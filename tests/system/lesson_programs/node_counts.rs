@@ -1,4 +1,4 @@
-//! Fixes that are right only for the number of nodes in their program's header.
+//! Tests that a fix is rejected if it works only for the number of nodes in the program's header.
 
 use lightcone::app::{LessonMsg, Link, Msg, Phase, screen};
 use lightcone::scenes::{RunSpec, sandbox};

@@ -1,4 +1,5 @@
-//! The lines that a fix offers to tap: how they are read, linted and graded.
+//! Tests of parsing, linting and grading `mend choices` blocks, which let a learner fix a program by choosing
+//! one of several lines.
 
 use lightcone::app::hand_in::{Gradebook, HandIn, Outcome};
 use lightcone::app::{Phase, lesson_file};
@@ -7,7 +8,8 @@ use super::{LESSON, RIGHT, SEARCH_REFUTES, WRONG, goal};
 
 const IDLE: &str = "self.count = self.count.min(number);";
 
-/// The lesson with these lines to tap, and the number of the first in its file.
+/// Returns the example lesson with `lines` added as multiple-choice fixes, and the line number of the first
+/// choice.
 fn offering(lines: &[String]) -> (String, usize) {
     let (before, after) = LESSON.split_once("```mend\n").expect("a fix");
     let text = format!("{before}```mend choices\n{}\n```\n\n```mend\n{after}", lines.join("\n"));
@@ -16,7 +18,7 @@ fn offering(lines: &[String]) -> (String, usize) {
 
 #[test]
 fn a_tapped_line_is_graded_as_the_program_that_it_makes() {
-    // The marks are the wrong way round, and must not matter.
+    // The wrong choice is deliberately marked as correct, because the marks must not affect grading.
     let (text, _) = offering(&[format!("[x] {IDLE}"), format!("[ ] {RIGHT}")]);
     let staged = lesson_file::read("counter.md", &text).expect("a lesson");
     assert_eq!(staged.staging[1].offers.len(), 2);
@@ -28,7 +30,7 @@ fn a_tapped_line_is_graded_as_the_program_that_it_makes() {
         let (mut work, mut book) = (HandIn::default(), Gradebook::default());
         work.progress.clone_from(&model.guide().progress);
         book.add(String::new(), Ok(work.write()));
-        // The grader's file offers no lines.
+        // The grader's copy of the lesson has no choices.
         book.grade_lesson(&lesson_file::read("counter.md", LESSON).expect("a lesson"));
         let mark = book.rows()[0].marks.iter().find(|mark| mark.id == "mend");
         assert_eq!(mark.map(|mark| mark.outcome), passes.then_some(Outcome::Passed));
