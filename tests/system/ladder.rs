@@ -72,7 +72,7 @@ const MEND: &str = "```mend\n- struct Node { last: u64 }\n+ struct Node { disk: 
     + self.disk += 1;\n+ let id = self.disk * net.nodes as u64 + net.me as u64;\n```\n";
 
 #[test]
-fn each_workload_has_a_lesson_whose_first_text_runs_and_breaks_a_promise_to_its_clients() {
+fn each_workload_has_a_lesson_whose_starter_runs_but_violates_a_guarantee() {
     assert_eq!(syllabus::challenges().count(), WORKLOADS.len());
     for (topic, workload) in syllabus::challenges().zip(&WORKLOADS) {
         let (staged, file) = (lesson(topic.id), read(&lesson_path(topic.id)));
@@ -94,7 +94,7 @@ fn each_workload_has_a_lesson_whose_first_text_runs_and_breaks_a_promise_to_its_
 }
 
 #[test]
-fn par_is_met_by_the_plain_solution_with_little_to_spare() {
+fn reference_solutions_meet_par_by_a_small_margin() {
     let mut wrong = Vec::new();
     for topic in syllabus::challenges() {
         let staged = lesson(topic.id);
@@ -123,7 +123,7 @@ fn sending_the_whole_log_is_over_par_in_bytes() {
 }
 
 #[test]
-fn challenges_belong_to_a_course_only_if_it_lists_them_and_next_climbs_the_ladder() {
+fn courses_include_only_listed_challenges_and_next_follows_their_order() {
     assert!(Course::default().topics().all(|topic| !topic.is_challenge()));
     let outline = |id: &str| Some(Outline::of(&read(&lesson_path(id))));
     let course = Course::new(&List::parse("challenge-ids\ngossip\n"), &[], &outline);
@@ -135,7 +135,7 @@ fn challenges_belong_to_a_course_only_if_it_lists_them_and_next_climbs_the_ladde
 }
 
 #[test]
-fn the_best_score_stays_with_its_text_also_when_two_browsers_are_merged() {
+fn best_score_and_its_program_survive_later_submissions_and_merges() {
     let (staged, right) = (lesson(IDS), text("ids", "right"));
     let best = |model: &Model| model.best_submission().map(|(score, text)| (score.tenths, text));
     let mut model = learner(&staged);
@@ -159,7 +159,7 @@ fn the_best_score_stays_with_its_text_also_when_two_browsers_are_merged() {
 }
 
 #[test]
-fn another_header_earns_nothing_on_the_page() {
+fn submission_with_a_modified_header_earns_no_point() {
     let staged = lesson(IDS);
     let forgetful = text("ids", "wrong-counter-in-memory");
     let sheltered = forgetful.replace("// workload: ids", "// workload: ids\n// faults: none");
@@ -177,7 +177,7 @@ fn another_header_earns_nothing_on_the_page() {
 }
 
 #[test]
-fn the_grader_submits_again_and_believes_no_stored_score() {
+fn grader_reruns_submissions_instead_of_trusting_stored_scores() {
     // If the lesson is edited to disable faults, the page awards its point to an incorrect program.
     let sheltered = |text: &str| text.replace("// workload: ids", "// workload: ids\n// faults: none");
     let evidence_of = |first: &str, text: &str| {
@@ -231,7 +231,7 @@ fn the_grader_submits_again_and_believes_no_stored_score() {
 }
 
 #[test]
-fn a_hand_in_holds_typed_texts_and_the_whole_course_with_all_challenges_fits_into_suspend_data() {
+fn hand_in_preserves_drafts_and_full_progress_fits_in_scorm_suspend_data() {
     let mut work = HandIn::read(&read("tests/golden/whole-course.hand-in.txt")).expect("a hand-in");
     let mut model = learner(&lesson(IDS));
     submit(&mut model, &talkative());
@@ -258,7 +258,7 @@ fn a_hand_in_holds_typed_texts_and_the_whole_course_with_all_challenges_fits_int
 }
 
 #[test]
-fn a_shown_solution_gives_no_point_and_replaces_no_text_of_the_learner() {
+fn revealed_solution_earns_no_point_and_keeps_the_best_submission() {
     let staged = lesson_file::read("mine.md", &own(MEND)).expect("a lesson");
     let mut model = learner(&staged);
     model.update(Msg::Guide(LessonMsg::Advance));
@@ -275,7 +275,7 @@ fn a_shown_solution_gives_no_point_and_replaces_no_text_of_the_learner() {
 }
 
 #[test]
-fn the_linter_tries_a_teachers_challenge() {
+fn linter_runs_a_custom_challenge_and_reports_its_errors() {
     let run = |lines: &str| format!("```run\nhint: Keep it.\n{lines}\n```\n");
     let whole = own(&format!("{MEND}\n{}", run("seed: 9\npar: 0 messages, 0.02 s")));
     assert_eq!(lesson_file::lint("mine.md", &whole).to_string(), "mine.md: no problems\n");

@@ -77,7 +77,7 @@ fn english_words(text: &str) -> impl Iterator<Item = &str> {
 }
 
 #[test]
-fn a_text_stays_english_unless_its_translation_is_usable() {
+fn missing_or_invalid_translations_fall_back_to_english() {
     let english = "a: One\nb: Two\nc: {n} of {all}\nd: {n} left\ne: Five\nf: part {1} of {2}";
     let german =
         "\u{feff}a: Eins\r\nc: {all}, davon {n}\r\nd: {nr} übrig\r\ne:  \r\nf: von {2} Teil {1}\r\nz: Zett";
@@ -91,14 +91,14 @@ fn a_text_stays_english_unless_its_translation_is_usable() {
 }
 
 #[test]
-fn a_translation_opens_no_tag() {
+fn translations_cannot_inject_html_tags() {
     with_translation("a: One", "a: 1 < 2 <img src=x> </b>", || {
         assert_eq!(translate("One"), "1 < 2 ＜img src=x> ＜/b>");
     });
 }
 
 #[test]
-fn names_with_the_same_english_keep_their_own_translations() {
+fn keys_with_identical_english_text_keep_separate_translations() {
     let english = "other: Nothing is selected.\nsaid.nothing-is-selected: Nothing is selected.";
     with_translation(english, "other: Anderes\nsaid.nothing-is-selected: Nichts gewählt.", || {
         assert_eq!(screen::selected(&Model::new(scenes::OPENING)), "Nichts gewählt.");
@@ -125,7 +125,7 @@ fn card_texts(engine: &Engine, texts: &mut BTreeSet<String>, labels: &mut BTreeS
 }
 
 #[test]
-fn names_labels_cards_and_chips_of_all_scenes_are_in_the_catalogue() {
+fn all_strings_displayed_by_scenes_are_in_the_catalogue() {
     let lacking = in_pseudo(|| {
         let (mut formatted, mut exact, mut of_rows) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
         // Strings in a learner's program are displayed untranslated.
@@ -190,7 +190,7 @@ fn shown_parts(line: &str) -> Vec<&str> {
 }
 
 #[test]
-fn no_english_escapes_in_the_pictures_of_lessons() {
+fn lesson_diagrams_contain_no_untranslated_text() {
     let escaped = in_pseudo(|| {
         let (mut escaped, mut seen) = (BTreeSet::new(), 0);
         for topic in syllabus::topics() {

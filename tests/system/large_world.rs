@@ -87,7 +87,7 @@ fn the_shop_stays_within_its_frame() {
 }
 
 #[test]
-fn messages_of_overlapping_orders_seldom_cover_each_other() {
+fn messages_of_concurrent_orders_rarely_overlap() {
     for size in [USUAL, (374.0, 250.0)] {
         let (mut drawn, mut covered) = (0, 0);
         play(switches(&["reliable", "latency"], &[Defence::Retry, Defence::Key]), size, 30, |_, world| {
@@ -102,7 +102,7 @@ fn messages_of_overlapping_orders_seldom_cover_each_other() {
 }
 
 #[test]
-fn what_is_delivered_is_drawn_arriving_and_nothing_lost_or_queued_is() {
+fn only_delivered_messages_are_drawn_reaching_the_receiver() {
     for fault in ["reliable", "bandwidth", "topology", "administrator"] {
         let (mut arrived, mut fallen, mut states) = (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
         play(switches(&[fault], &[Defence::Retry, Defence::Key]), USUAL, 30, |engine, world| {
@@ -138,7 +138,7 @@ fn what_is_delivered_is_drawn_arriving_and_nothing_lost_or_queued_is() {
 }
 
 #[test]
-fn each_flip_shows_at_once_in_its_own_way_and_goes_when_flipped_back() {
+fn each_switch_has_an_immediate_distinct_and_reversible_visual_effect() {
     let flips = (0..8).flat_map(|nth| {
         [
             [true, false].map(|on| Flip::Fault(nth, on)),
@@ -174,7 +174,7 @@ fn the_firewall_is_closed_while_the_bank_is_cut_off() {
 }
 
 #[test]
-fn every_small_scene_has_discs_and_pipes_that_keep_apart_and_within_the_frame() {
+fn small_scenes_fit_the_frame_without_overlapping_nodes() {
     for scene in scenes::ALL {
         let mut model = Model::new(scene);
         if model.engine().topology().places.len() > 7 {
@@ -216,7 +216,7 @@ fn every_small_scene_has_discs_and_pipes_that_keep_apart_and_within_the_frame() 
 }
 
 #[test]
-fn a_node_sees_neither_faults_nor_traffic() {
+fn node_viewpoint_hides_faults_and_messages_in_flight() {
     let mut model = Model::new(&shop::SCENE);
     for fault in shop::FALLACIES {
         model.update(Msg::Assume(fault.to_owned(), false));

@@ -88,7 +88,7 @@ fn a_forbidden_dependency_is_found() {
 }
 
 #[test]
-fn modules_name_only_what_they_may() {
+fn modules_respect_the_layering_rules() {
     let sources = files(&["rs"]);
     for (package, modules) in ORDERS {
         for module in *modules {
@@ -102,7 +102,7 @@ fn modules_name_only_what_they_may() {
 }
 
 #[test]
-fn each_floor_of_the_page_names_only_those_below_it() {
+fn web_layers_depend_only_on_lower_layers() {
     let sources: Vec<&File> = files(&["rs"]).into_iter().filter(|it| package_of(&it.path) == "web").collect();
     let found: BTreeSet<String> =
         sources.iter().filter_map(|it| module_of(&it.path).into_iter().next()).collect();
@@ -113,7 +113,7 @@ fn each_floor_of_the_page_names_only_those_below_it() {
 }
 
 #[test]
-fn a_way_up_from_a_floor_is_found() {
+fn reference_to_a_higher_web_layer_is_detected() {
     let found = |path: &str, text| floor_offences(&file(&format!("src/web/{path}.rs"), text));
     assert_eq!(
         found("kit/a", "\nuse crate::{kit::el, shell::address};"),
@@ -131,7 +131,7 @@ fn a_way_up_from_a_floor_is_found() {
 /// Nearly every file in `session` imports `page`, so an import in the other direction would create a
 /// dependency cycle.
 #[test]
-fn the_handle_on_the_model_names_no_other_part_of_the_session() {
+fn page_module_does_not_depend_on_other_session_modules() {
     let others = |file: &File| {
         let named = names(&tokens(&code_of(&file.text)), "web", &module_of(&file.path));
         let is_other =
@@ -147,7 +147,7 @@ fn the_handle_on_the_model_names_no_other_part_of_the_session() {
 }
 
 #[test]
-fn the_modules_of_the_simulator_form_no_circle() {
+fn simulator_modules_have_no_dependency_cycles() {
     let sources: Vec<&File> =
         files(&["rs"]).into_iter().filter(|it| it.path.starts_with("src/engine/sim")).collect();
     assert!(sources.len() > 10, "the simulator has moved");
@@ -167,7 +167,7 @@ fn the_modules_of_the_simulator_form_no_circle() {
 
 /// Runs the layering check on synthetic source files. Each file except the last violates exactly one rule.
 #[test]
-fn canaries_are_caught() {
+fn deliberate_layering_violations_are_detected() {
     let cases: &[(&str, &str, &[&str])] = &[
         ("src/engine/base/a.rs", "use crate::sim::Event;", &["src/engine/base/a.rs:1: `base` names `sim`"]),
         (

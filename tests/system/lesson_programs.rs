@@ -36,7 +36,7 @@ fn count(model: &Model, label: &str) -> usize {
 }
 
 #[test]
-fn later_steps_and_the_gallery_have_the_mended_text() {
+fn later_steps_and_the_gallery_use_the_fixed_program() {
     let staged = lesson_file::read("counter.md", LESSON).expect("a lesson");
     let text = |step: usize| staged.lesson.steps[step].moment.as_ref().and_then(|it| it.run.program());
     let given = text(0).expect("a program");
@@ -47,7 +47,7 @@ fn later_steps_and_the_gallery_have_the_mended_text() {
 }
 
 #[test]
-fn any_text_that_makes_the_facts_hold_solves_the_goal() {
+fn any_program_that_satisfies_the_assertions_solves_the_goal() {
     let (mut model, given) = goal(LESSON);
     assert_eq!(model.guide().phase, Phase::Asked);
     for mend in [RIGHT, "if number > self.count { self.count += 1; }", "self.count = number; // once\n"] {
@@ -59,7 +59,7 @@ fn any_text_that_makes_the_facts_hold_solves_the_goal() {
 }
 
 #[test]
-fn no_progress_and_no_check_solve_nothing() {
+fn doing_nothing_or_weakening_the_checks_does_not_solve_the_goal() {
     let (mut model, given) = goal(LESSON);
     let check = &given[given.find("fn always").expect("a check")..];
     let mended = given.replace(WRONG, RIGHT);
@@ -79,7 +79,7 @@ fn no_progress_and_no_check_solve_nothing() {
 }
 
 #[test]
-fn the_run_of_a_false_fact_is_shown_with_its_reply() {
+fn run_that_fails_an_assertion_is_shown_with_feedback() {
     let (fact, other) = ("shows: memory Server.count = 1\n", "shows: memory Server.count = 1 if seed = 1\n");
     let replies = [
         ("", "<code>memory Server.count = 1 if seed = 1</code>"),
@@ -103,7 +103,7 @@ fn the_run_of_a_false_fact_is_shown_with_its_reply() {
 }
 
 #[test]
-fn the_run_that_the_search_finds_is_shown_and_earns_nothing() {
+fn counterexample_from_the_search_is_shown_and_no_point_is_awarded() {
     for is_guided in [true, false] {
         let (mut model, given) = goal(LESSON);
         model.update(Msg::Guide(LessonMsg::Show(is_guided)));
@@ -121,7 +121,7 @@ fn the_run_that_the_search_finds_is_shown_and_earns_nothing() {
 }
 
 #[test]
-fn a_change_to_the_refuting_run_does_not_solve_the_goal_and_the_solution_can_still_be_shown() {
+fn editing_the_counterexample_neither_solves_the_goal_nor_blocks_the_solution() {
     let (mut model, given) = goal(LESSON);
     model.run_program(&given.replace(WRONG, SEARCH_REFUTES), false);
     let request = model.trace().message_ids().next().expect("a request");
@@ -133,7 +133,7 @@ fn a_change_to_the_refuting_run_does_not_solve_the_goal_and_the_solution_can_sti
 }
 
 #[test]
-fn each_wrong_answer_to_the_course_gets_a_reply_and_not_the_caption_of_the_right_one() {
+fn each_wrong_fix_gets_feedback_instead_of_the_success_caption() {
     for answers in &answers::ALL {
         let success = screen::caption(&crate::instruments::solved(answers.lesson, answers.step)).text;
         let mut model = crate::instruments::asked(answers.lesson, answers.step);
@@ -156,7 +156,7 @@ fn each_wrong_answer_to_the_course_gets_a_reply_and_not_the_caption_of_the_right
 }
 
 #[test]
-fn bringing_the_lost_message_back_does_not_solve_it() {
+fn restoring_the_lost_message_does_not_solve_the_goal() {
     let (mut model, _) = goal(LESSON);
     let answer = model.trace().message_ids().nth(1).expect("an answer");
     model.update(Msg::Network(NetworkMsg::Toggle(model.trace().message_ref(answer, 0))));
@@ -165,7 +165,7 @@ fn bringing_the_lost_message_back_does_not_solve_it() {
 }
 
 #[test]
-fn a_drop_finds_its_message_among_new_ones() {
+fn recorded_drop_targets_the_same_message_after_an_edit_adds_others() {
     let (mut model, given) = goal(LESSON);
     let text = given.replace("Counted }", "Counted, Hello }");
     let text = text.replace("if net.me == 0 {", "if net.me == 1 { net.send(0, Message::Hello); } else {");
@@ -179,7 +179,7 @@ fn a_drop_finds_its_message_among_new_ones() {
 }
 
 #[test]
-fn a_fact_about_another_run_uses_the_learners_text() {
+fn assertion_about_another_run_uses_the_learners_program() {
     let lesson = LESSON.replace("hint:", "shows: memory Server.count = 1 if seed = 2\nhint:");
     let (mut model, given) = goal(&lesson);
     // This fix counts only the retry, which does not occur in the other run.
@@ -190,7 +190,7 @@ fn a_fact_about_another_run_uses_the_learners_text() {
 }
 
 #[test]
-fn a_hand_in_holds_the_mended_text_and_is_graded_by_it() {
+fn hand_in_is_graded_on_the_fixed_program_that_it_contains() {
     let (mut model, given) = goal(LESSON);
     let own = given.replace(WRONG, "self.count = number;");
     model.run_program(&own, false);
@@ -206,7 +206,7 @@ fn a_hand_in_holds_the_mended_text_and_is_graded_by_it() {
 }
 
 #[test]
-fn the_linter_names_the_line_and_the_way_out() {
+fn linter_reports_the_line_and_suggests_a_fix() {
     assert_eq!(lesson_file::lint("counter.md", LESSON).problems, []);
     let line = |words: &str| LESSON.lines().position(|line| line.contains(words)).expect(words) + 1;
     let cases = [
@@ -233,7 +233,7 @@ fn the_linter_names_the_line_and_the_way_out() {
 }
 
 #[test]
-fn an_act_in_the_sandbox_outlasts_a_text_without_its_message() {
+fn recorded_drop_survives_an_edit_that_temporarily_removes_its_message() {
     let (mut model, given) = goal(LESSON);
     model.open_sandbox();
     assert!(Subject::of(&model).own_program().is_some() && model.text_to_mend().is_none());

@@ -26,7 +26,7 @@ fn grade_edit(lesson: &StagedLesson, step: &str, old: &str, new: &str) -> Outcom
 }
 
 #[test]
-fn every_mend_goal_has_two_right_and_three_wrong_answers() {
+fn every_fix_goal_has_at_least_two_right_and_three_wrong_answers() {
     let mut goals = Vec::new();
     for topic in syllabus::topics() {
         let text = std::fs::read_to_string(format!("www/lessons/{}.md", topic.id)).expect("a lesson");
@@ -43,7 +43,7 @@ fn every_mend_goal_has_two_right_and_three_wrong_answers() {
 /// Checks that every extra grading case in `setups.txt` is used. A case is silently skipped if it cannot be
 /// parsed or if the lesson's own fix fails it.
 #[test]
-fn every_goal_has_set_ups_and_each_is_in_force() {
+fn every_goal_has_extra_grading_cases_and_none_is_skipped() {
     let list = include_str!("../../../src/course/lesson/setups.txt");
     let mut unused = Vec::new();
     for answers in &answers::ALL {
@@ -68,14 +68,14 @@ fn every_goal_has_set_ups_and_each_is_in_force() {
 }
 
 #[test]
-fn a_teachers_lesson_with_the_same_ids_is_not_held_to_set_ups_that_its_fix_fails() {
+fn custom_lesson_with_built_in_ids_skips_cases_that_its_fix_fails() {
     let staged =
         lesson_file::read("chain.md", &LESSON.replace("{#mend}", "{#confirm-last}")).expect("a lesson");
     assert_eq!(grade_edit(&staged, "confirm-last", WRONG, RIGHT), Outcome::Passed);
 }
 
 #[test]
-fn the_facts_alone_judge_where_the_lessons_own_mend_fails_the_search() {
+fn grading_uses_only_assertions_if_the_reference_fix_fails_the_search() {
     let sound = lesson_file::read("counter.md", LESSON).expect("a lesson");
     assert_eq!(grade_edit(&sound, "mend", WRONG, SEARCH_REFUTES), Outcome::Failed);
 
@@ -91,7 +91,7 @@ fn the_facts_alone_judge_where_the_lessons_own_mend_fails_the_search() {
 }
 
 #[test]
-fn answers_to_the_former_gossip_goal_keep_their_point_if_they_are_right() {
+fn correct_answers_to_the_former_gossip_goal_still_pass() {
     const LIMIT: &str = "if self.rounds < 2 { net.timer(\"round\", 300); }";
     let staged = lesson("d223fa9d/gossip");
     // The preceding step still runs the starter program of the former goal.
@@ -112,7 +112,7 @@ fn answers_to_the_former_gossip_goal_keep_their_point_if_they_are_right() {
 }
 
 #[test]
-fn work_on_the_former_gossip_goal_or_its_successor_counts_in_the_first_edition_though_both_are_retired() {
+fn work_on_retired_gossip_goals_is_graded_against_the_first_edition() {
     let (present, later) = (lesson("gossip"), lesson("d223fa9d/gossip"));
     let (before, successor) = (goal(&later, "die-out"), goal(&later, "fill-gap"));
     let former = |limit| evidence(before, &edited(before, "self.rounds < 2", limit));
@@ -140,7 +140,7 @@ fn work_on_the_former_gossip_goal_or_its_successor_counts_in_the_first_edition_t
 }
 
 #[test]
-fn the_former_gossip_goal_leads_to_its_successor_with_its_progress() {
+fn progress_on_the_former_gossip_goal_migrates_to_its_successor() {
     let staged = lesson("d223fa9d/gossip");
     assert_eq!(staged.ids.nearest("anti-entropy"), Some(place("d223fa9d/gossip", "fill-gap")));
     let mut stored = Progress::default();
@@ -158,7 +158,7 @@ fn the_former_gossip_goal_leads_to_its_successor_with_its_progress() {
 }
 
 #[test]
-fn a_mend_that_passes_is_told_the_faults_of_its_search_and_a_failing_text_is_not() {
+fn only_a_passing_fix_gets_a_summary_of_the_faults_it_survived() {
     let chain = lesson("d223fa9d/chain");
     let goal = goal(&chain, "confirm-last");
     let solution = goal.own_mend().expect("a mend");

@@ -9,7 +9,7 @@ use crate::course::lesson;
 use crate::instruments::asked;
 
 #[test]
-fn the_page_refutes_them_on_more_nodes() {
+fn fixes_that_assume_the_node_count_fail_with_more_nodes() {
     for (step, fix, nodes) in answers::FOR_FEW_NODES {
         let answers = answers::ALL.iter().find(|answers| answers.step == step).expect("a goal");
         let staged = lesson(answers.lesson);
@@ -33,7 +33,7 @@ fn the_page_refutes_them_on_more_nodes() {
 }
 
 #[test]
-fn the_dial_only_adds_nodes_and_yields_to_a_new_header() {
+fn node_count_dial_only_adds_nodes_and_is_reset_by_a_new_header() {
     let run = |header: &str, count: &str| {
         let run = RunSpec::of(&sandbox::SCENE).with_program(header).expect("a header");
         run.with_dials(&[("sandbox.nodes", count)])

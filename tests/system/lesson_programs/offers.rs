@@ -17,7 +17,7 @@ fn offering(lines: &[String]) -> (String, usize) {
 }
 
 #[test]
-fn a_tapped_line_is_graded_as_the_program_that_it_makes() {
+fn chosen_line_is_graded_by_running_the_resulting_program() {
     // The wrong choice is deliberately marked as correct, because the marks must not affect grading.
     let (text, _) = offering(&[format!("[x] {IDLE}"), format!("[ ] {RIGHT}")]);
     let staged = lesson_file::read("counter.md", &text).expect("a lesson");
@@ -38,7 +38,7 @@ fn a_tapped_line_is_graded_as_the_program_that_it_makes() {
 }
 
 #[test]
-fn the_linter_wants_exactly_the_marked_lines_to_pass() {
+fn linter_requires_exactly_the_marked_choices_to_pass() {
     for (line, why) in [
         (format!("[ ] {IDLE}"), None),
         (format!("[ ] {SEARCH_REFUTES}"), None),
@@ -58,7 +58,7 @@ fn the_linter_wants_exactly_the_marked_lines_to_pass() {
 }
 
 #[test]
-fn lines_need_a_marked_one_and_a_mend_block_with_one_new_line() {
+fn choices_require_a_marked_answer_and_a_single_line_fix() {
     let (text, _) = offering(&[format!("[x] {RIGHT}"), format!("[ ] {IDLE}")]);
     for (old, new, why) in [
         ("[x]", "[ ]", "mark at least one"),
