@@ -1,10 +1,10 @@
-//! Every kind of error, each in a log of a few lines: on which line it is told, and that what should have stood there
-//! is named.
+//! Tests each kind of clock error in a short log: the line on which it is reported, and the correction that
+//! is suggested.
 
 use super::{only, report};
 
-/// Events in short, `host entry entry …; …` where an entry is a name and a number: each one's host, and its clock as
-/// JSON.
+/// Parses the shorthand `a a1; b b1 a1`, in which each event is a host followed by its clock entries. Returns
+/// each event's host and its vector clock as JSON.
 pub(super) fn parse(short: &str) -> Vec<(String, String)> {
     let event = |event: &str| {
         let mut words = event.split_whitespace();
@@ -18,13 +18,14 @@ pub(super) fn parse(short: &str) -> Vec<(String, String)> {
     short.split(';').map(event).collect()
 }
 
-/// Such events as a log.
+/// Expands events in the shorthand `a a1; b b1 a1` to a ShiViz log.
 fn log(short: &str) -> String {
     let events = parse(short).into_iter().zip(short.split(';'));
     events.map(|((host, clock), text)| format!("{host} {clock}\n{}\n", text.trim())).collect()
 }
 
-/// The errors as `event kind`, events counted from 1; and each says something of these.
+/// Imports a log given in shorthand and asserts its errors, each as
+/// `(one-based event number, kind, part of the message)`.
 fn check(short: &str, expected: &[(u32, &str, &str)]) {
     let text = log(short);
     let found = report(&text);
@@ -36,7 +37,7 @@ fn check(short: &str, expected: &[(u32, &str, &str)]) {
         assert!(error.says.contains(says), "{short}: {}", error.says);
         assert_eq!(error.line % 2, 1, "the line of the clock is told");
     }
-    // Every event is still shown, and the pairs of the sound ones add up.
+    // Every event is still imported, and the pair counts cover exactly the valid events.
     let execution = only(&text);
     assert_eq!(execution.trace.len(), short.split(';').count());
     let mut lines: Vec<u32> = found.errors.iter().map(|error| error.line).collect();
@@ -53,15 +54,16 @@ fn check(short: &str, expected: &[(u32, &str, &str)]) {
 #[test]
 fn a_sound_log_has_no_errors() {
     check("a a1; a a2; b b1 a2; b b2 a2; a a3 b2", &[]);
-    // Zeros say nothing, even of a host that is not there.
+    // Zero entries are ignored, even for unknown hosts.
     check("a a1 b0 z0; b b1", &[]);
     // Lines out of order are sorted.
     check("b b2 a2; a a2; a a1; b b1", &[]);
-    // One event may hear of two others at once, and be heard of by two.
+    // An event may have two remote causes, and may be the cause of two remote events.
     check("a a1; b b1; c c1 a1 b1; d d1 c1 a1 b1; e e1 c1 a1 b1", &[]);
 }
 
-/// What is missing is told at these events, and nothing is wrong: every clock stands as it is.
+/// Asserts that a log given in shorthand has no errors but reports missing events, each as
+/// `(one-based event number, part of the message)`.
 fn missing(short: &str, expected: &[(u32, &str)]) {
     let text = log(short);
     check(short, &[]);
@@ -80,7 +82,7 @@ fn a_part_of_a_log_is_a_log() {
     missing("a a2; a a3", &[(1, "counts 2: those before it")]);
     missing("a a1; a a3; b b1 a2", &[(2, "from 1 (line 1) to 3")]);
     missing("a a1; a a2 z1; a a3 z4; b b1 a2 z2", &[(2, "\"z\", which has no event")]);
-    // One whose last events are missing, beside one that is not there at all.
+    // One host's last events are missing, and another host is missing entirely.
     missing("a a1 z1; b b1 a5", &[(1, "\"z\""), (2, "no event beyond 1")]);
     let found = report(&log("a a2; b b3 a2; a a5; b b7 a2"));
     assert_eq!((found.ordered_pairs, found.concurrent_pairs), (4, 2));
@@ -96,10 +98,10 @@ fn one_wrong_number_is_one_error_where_it_stands() {
     check("b b1; c c1; c c2; c c3; c c2 b1; c c5 b1", &[(5, "non-monotone", "should say \"c\":4")]);
     check("a a1; a a2; a a9; a a4; a a5", &[(3, "gap", "should say \"a\":3")]);
     check("a a1; a a2; a a4; a a4", &[(3, "gap", "should say \"a\":3")]);
-    // Too much of another host, and the next event knows better.
+    // The entry for another host is too high, as the next event shows.
     check("b b1; a a1 b1; a a2 b7; a a3 b1", &[(3, "non-monotone", "should say \"b\":1")]);
     check("b b1 a2; b b2; a a1 b2; b b3", &[(1, "non-monotone", "should say \"a\":0")]);
-    // Forgotten, and not what its cause knew either.
+    // An entry decreases, and does not match the clock of its cause either.
     check(
         "b b1; b b2; b b3; a a1 b2; a a2 b3; c c1 a2 b3; c c2 a1 b3; c c3 a2 b3",
         &[(7, "non-monotone", "")],
@@ -111,9 +113,9 @@ fn counts_that_stand_still_or_fall_are_not_monotone() {
     check("a a1; a a1", &[(2, "non-monotone", "\"a\":2")]);
     check("b b1; b b2; a a1 b2; a a2 b1", &[(4, "non-monotone", "\"b\" falls from 2 (line 5) to 1")]);
     check("b b1; b b2; a a1 b2; a a2; a a3", &[(4, "non-monotone", "\"b\":2 or more")]);
-    // Told once, although the last event goes on with too little.
+    // Reported only once, although the last event repeats the low value.
     check("b b1; b b2; a a1 b2; a a2 b2; a a3 b1; a a4 b1", &[(5, "non-monotone", "falls")]);
-    // One number against two is the one that is wrong.
+    // When one value conflicts with two others, the single one is blamed.
     check("b b1; b b2; a a1 b2; a a2 b1; a a3 b1", &[(3, "non-monotone", "or else line 7 is wrong")]);
 }
 
@@ -122,22 +124,22 @@ fn what_a_cause_knew_must_be_known() {
     check("a a1; b b1 a1; c c1 b1", &[(3, "intransitive", "\"b\":1 (line 3), which knew more of others")]);
     check("a a1; b b1 a1; c c1 b1", &[(3, "intransitive", "\"a\":1 or more")]);
     check("a a1; a a2; b b1 a2; c c1 b1 a1", &[(4, "intransitive", "says \"a\":1")]);
-    // The effects of what is told are not told again.
+    // Later consequences of a reported error are not reported again.
     check("a a1; b b1 a1; c c1 b1; c c2 b1; d d1 c2 b1", &[(3, "intransitive", "")]);
 }
 
 #[test]
 fn events_cannot_follow_from_themselves() {
     check("a a1 b1; b b1 a1", &[(1, "cycle", "or else line 3 is wrong")]);
-    // No single number explains these.
+    // No single wrong entry explains these cycles.
     check(
         "a a1 b2; a a2 b2; b b1 a2; b b2 a2",
         &[(1, "cycle", "\"b\":2 (line 7)"), (3, "cycle", "\"a\":2 (line 3)")],
     );
     check("a a1 b1 c1; b b1 a1 c1; c c1 a1 b1", &[(1, "cycle", ""), (2, "cycle", ""), (3, "cycle", "")]);
-    // A ring in which no two know of each other.
+    // A cycle in which no two events refer to each other directly.
     check("a a1 b1; b b1 c1; c c1 a1", &[(1, "cycle", ""), (2, "cycle", ""), (3, "cycle", "")]);
-    // A message from the future: a knows of b's third event before its own second, of which that knows.
+    // A message from the future: a's first event has seen b's third, which has seen a's second.
     check(
         "a a1 b3; a a2 b3; b b1; b b2 a2; b b3 a2; c c1",
         &[(1, "cycle", "\"b\":3"), (4, "cycle", "\"a\":2")],
@@ -147,7 +149,7 @@ fn events_cannot_follow_from_themselves() {
 #[test]
 fn hosts_that_are_misspelt_are_unknown() {
     check("gate gate1; web web1 gaet1", &[(2, "unknown-host", "\"gate\" has")]);
-    // It is told where it comes in.
+    // The error is reported where the name first appears.
     check(
         "gate gate1; web web1; web web2 gaet1; web web3 gaet1; c c1 web3 gaet1",
         &[(3, "unknown-host", "")],
@@ -170,7 +172,7 @@ fn one_line_may_be_wrong_in_several_ways() {
 
 #[test]
 fn the_pairs_of_what_is_sound_are_counted() {
-    // c1 is suspect: a1 → b1 is ordered, d1 concurrent to both.
+    // c1 is invalid and excluded. a1 → b1 is ordered, and d1 is concurrent with both.
     let found = report(&log("a a1; b b1 a1; c c1 b1; d d1"));
     assert_eq!((found.ordered_pairs, found.concurrent_pairs, found.edges, found.events), (1, 2, 2, 4));
     assert_eq!(found.longest_chain, 3);
@@ -180,7 +182,7 @@ fn the_pairs_of_what_is_sound_are_counted() {
 fn a_number_that_contradicts_several_clocks_is_one_error() {
     check("a a1; b b1 a1; b b2 a9; a a2 b2; c c1", &[(3, "too-much", "with \"a\":1 here")]);
     check("a a2; a a2; a a3", &[(1, "non-monotone", "with \"a\":1 here")]);
-    // The event before is right: its cause bears it out.
+    // The previous event is correct, because its cause confirms the value.
     check("b b1; b b2; c c1 b2; a a1; a a2 b2 c1; a a3 b1 c1", &[(6, "non-monotone", "with \"b\":2 here")]);
 }
 
@@ -189,7 +191,7 @@ fn the_last_lines_of_a_host_may_be_missing() {
     missing("a a1; b b1 a2", &[(2, "no event beyond 1")]);
     missing("a a1; b b1 a50; b b2 a60", &[(2, "counts 50"), (3, "counts 60")]);
     check("a a1; a a2; b b1 a2; b b2 a2; b b3 a5", &[(5, "too-much", "which has only 2")]);
-    // Here they are not: whoever knows of b's event would know of them.
+    // Here no lines can be missing: c has seen b's event, so it would have seen them too.
     check("a a1; b b1 a2; c c1 b1 a1", &[(2, "non-monotone", "with \"a\":")]);
 }
 

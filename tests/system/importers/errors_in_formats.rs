@@ -1,5 +1,5 @@
-//! Every kind of error in every format: the same story gone wrong is told with the same words, at the lines at which that
-//! format has it.
+//! Checks that each kind of clock error gets the same message, and the correct line number, in every log
+//! format.
 
 use std::fmt::Write;
 
@@ -7,10 +7,11 @@ use lightcone::formats::{ALL, Options, import};
 
 use super::errors::parse;
 
-/// Events of a host and its clock, with what is wrong: the number of the event, the kind, and a part of the sentence.
+/// A test log in shorthand, with its expected errors as
+/// `(one-based event number, kind, part of the message)`.
 type Story = (&'static str, &'static [(usize, &'static str, &'static str)]);
 
-/// A story for each kind of error, each with a sound host beside, and one with several kinds.
+/// The test logs: a valid one, one for each kind of error, and one with several errors.
 const STORIES: [Story; 8] = [
     ("a a1; b b1 a1; b b2 a1", &[]),
     ("a a1; b b1; a b1; a a3 b1", &[(3, "gap", "\"a\":2")]),
@@ -25,11 +26,11 @@ const STORIES: [Story; 8] = [
     ),
 ];
 
-/// How a format writes an event: the host, its clock as JSON, what happened, and which event it is.
+/// A function that appends one event to a log, given its host, JSON clock, text and one-based number.
 type Writer = fn(&mut String, &str, &str, &str, usize);
 
-/// A way of writing a log: its format, what comes first, how an event is written, what comes last, and on which of an
-/// event's lines its clock stands.
+/// A log layout: the format ID, header, event writer, footer, and the offset of the line that holds an
+/// event's clock.
 type Form = (&'static str, &'static str, Writer, &'static str, usize);
 
 const FORMS: [Form; 12] = [
@@ -137,7 +138,7 @@ fn every_kind_of_error_is_told_in_every_format() {
             let mut places = Vec::new();
             for (nth, (host, clock)) in (1..).zip(parse(short)) {
                 let begins = log.lines().count() + usize::from(log.ends_with('\n') || log.is_empty());
-                // A comma ends the line before.
+                // In these formats, the writer first ends the previous line with a comma.
                 let begins = begins + usize::from(["json", "spread"].contains(&format));
                 places.push((begins + on_line) as u32);
                 write(&mut log, &host, &clock, &format!("event {nth}"), nth);
@@ -162,7 +163,7 @@ fn every_kind_of_error_is_told_in_every_format() {
             assert!(suspects.eq(lines), "{log}");
         }
     }
-    // All formats but those that state causes and no clocks.
+    // Every format must be covered, except those that have no vector clocks to check.
     let is_here = |id: &str| FORMS.iter().any(|(format, ..)| *format == id);
     let states_causes = [
         "lightcone",

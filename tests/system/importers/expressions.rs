@@ -1,4 +1,5 @@
-//! Logs that are read with an expression, given beside the log or at its head, and logs of several executions.
+//! Tests logs that are parsed with a regex, given as an option or in the log's header, and logs with several
+//! executions.
 
 use lightcone::formats::report::Report;
 use lightcone::formats::{Import, Options, import};
@@ -16,7 +17,7 @@ fn refusal(log: &str, options: &Options) -> String {
     import(log.as_bytes(), options).map_or_else(|bad| bad.to_string(), |import| panic!("{import:?}"))
 }
 
-/// The events of an execution as `line host text`, in the order of its trace.
+/// Formats the events of an imported execution as `line host text`, in trace order.
 fn events(import: &Import, execution: usize) -> Vec<String> {
     let trace = &import.executions[execution].trace;
     let event = |event| {
@@ -57,13 +58,13 @@ fn the_head_of_a_log_is_its_expression() {
     let found = read(&format!("{head}x\na {{\"a\":1}}\n"), &Options::default());
     assert_eq!((found.format, events(&found, 0)), ("shiviz", vec!["4 a x".to_owned()]));
     assert_eq!(found.executions[0].remarks.unread.count, 0);
-    // An expression of the log's own, with a separator.
+    // A header with a custom regex and an execution delimiter.
     let own = "(?<host>\\w+)#(?<clock>{.*})#(?<event>.*)\n^== (?<trace>.*) ==$\n== one ==\na#{\"a\":1}#x\n== two ==\nb#{\"b\":1}#y\n";
     let found = read(own, &Options::default());
     let names: Vec<&str> = found.executions.iter().map(|it| it.name.as_str()).collect();
     assert_eq!(names, ["one", "two"]);
     assert_eq!((events(&found, 0), events(&found, 1)), (vec!["4 a x".to_owned()], vec!["6 b y".to_owned()]));
-    // What is given beside the log counts, and the head is still no event.
+    // A regex given as an option takes precedence, and the header is still skipped.
     let found = read(own, &options("(?<host>b)#(?<clock>{.*})#(?<event>.*)", ""));
     assert_eq!(events(&found, 0), ["6 b y"]);
 }
@@ -89,7 +90,7 @@ fn groups_may_name_messages_and_causes() {
     let log = "1 ann SEND m1\n2 ben RECV m1\n3 ben SEND m2\n4 ann RECV m2\n";
     for parser in [
         r"(?<host>\w+) (?<verb>\w+) (?<message>\w+)$",
-        // Lamport's clock alone tells nothing, and the messages do.
+        // A Lamport clock alone does not determine causality, so the messages are used.
         r"(?<clock>\d+) (?<host>\w+) (?<event>\w+) (?<message>\w+)$",
     ] {
         let found = read(log, &options(parser, ""));
@@ -131,7 +132,7 @@ fn readings_are_kept_as_they_are_stated() {
     let parser = r"(?<timestamp>\d+) (?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
     let trace = read(log, &options(parser, "")).executions.remove(0).trace;
     let [first, second] = [0, 1].map(lightcone::base::EventId);
-    // b's clock is behind a's by more than the message took, and causality comes first on the axis of time.
+    // b's clock is behind a's by more than the message latency. The time axis still follows causal order.
     assert_eq!((trace.wall(first).0, trace.wall(second).0), (1_000_000_000_000, 0));
     assert_eq!((trace.at(first).0, trace.at(second).0), (1_000_000_000_000, 1_000_000_000_001));
     assert!(trace.states_walls());

@@ -1,11 +1,13 @@
-//! One story in every format: whatever the log looks like, it is the same six events. And what is particular to each.
+//! Checks that the same six-event execution is imported from every log format, and tests format-specific
+//! features.
 
 use lightcone::base::{EventId, NodeId};
 use lightcone::formats::report::Report;
 use lightcone::formats::{ALL, Execution, Fields, Import, Options, import};
 use lightcone::sim::{Note, Trace};
 
-/// Alice sends, Bob reads and passes on, Carol waits and reads, Alice goes home.
+/// One sample execution in many log formats, as `(format ID, log)`. Alice sends a message, Bob receives and
+/// forwards it, Carol waits and receives it, and Alice goes home.
 pub(super) const STORY: [(&str, &str); 27] = [
     ("shiviz", include_str!("../../logs/shiviz.log")),
     ("shiviz", include_str!("../../logs/shiviz-clock-last.log")),
@@ -72,8 +74,8 @@ fn the_story_is_the_same_in_every_format() {
         assert_eq!(names, ["alice", "bob", "carol"]);
         assert!(trace.events().all(|event| trace.line(event).is_some() && !trace.label(event).is_empty()));
     }
-    // Every format of the catalogue is in the story, but for histories, in which nobody writes letters, and for nodes that
-    // note nothing but messages. Our own runs are in `round_trip.rs`.
+    // Every format has a sample, except operation histories and logs that record only messages. Lightcone's
+    // own format is tested in `round_trip.rs`.
     let is_told = |id| {
         ["jepsen", "textbook", "maelstrom", "cassandra", "seqtrace"].contains(&id)
             || STORY.iter().any(|(other, _)| *other == id)
@@ -106,7 +108,8 @@ fn readings_are_kept_and_effects_come_after_their_causes() {
         sorted.sort_unstable();
         let second = 1_000_000_000;
         assert_eq!(sorted, [0, 500, second, second + 100, second + 300, second + 900]);
-        // Bob's clock is a second behind: the letter arrives before it is sent, by the clocks, and not on the axis.
+        // Bob's clock is a second behind, so the message arrives before it is sent by wall-clock time, but
+        // not on the time axis.
         assert_eq!(lightcone::analysis::anomalies::backward(&trace).count(), 1);
         for event in trace.events() {
             assert!(trace.causes(event).all(|cause| trace.at(cause) < trace.at(event)));
@@ -163,7 +166,7 @@ fn states_of_tlc_without_a_clock_are_listed() {
     let found = story("tlc", &without).executions.remove(0);
     assert_eq!(found.remarks.unread.lines.iter().map(|(line, _)| *line).collect::<Vec<_>>(), [20]);
     assert_eq!((Report::of(&found).errors, found.remarks.gaps.count), (Vec::new(), 1));
-    // A second behaviour in one file.
+    // Two TLC behaviours in one file.
     let twice = format!("{log}\n{log}");
     let names: Vec<String> = story("tlc", &twice).executions.into_iter().map(|it| it.name).collect();
     assert_eq!(names, ["execution 1", "execution 2"]);
@@ -213,7 +216,7 @@ fn a_history_of_jepsen_opens_as_operations() {
         assert_eq!((found.format, found.executions[0].trace.len()), ("jepsen", 8));
         let trace = &found.executions[0].trace;
         assert_eq!(trace.states_walls(), has_times);
-        // The last write may have happened at any later time.
+        // The last write has no response, so it may take effect at any later time.
         let expected = [
             "0 Write register 3 0-2",
             "1 Read register 3 1-3",
@@ -224,7 +227,7 @@ fn a_history_of_jepsen_opens_as_operations() {
     }
 }
 
-/// The notes of a trace in short.
+/// Formats each client operation in `trace` as one line, with its node, kind, key, value and event range.
 fn operations(trace: &Trace) -> Vec<String> {
     let number = |event: Option<EventId>| event.map_or(String::new(), |event| event.0.to_string());
     let short = |note: Note<'_>| {
@@ -239,13 +242,13 @@ fn operations(trace: &Trace) -> Vec<String> {
 #[test]
 fn histories_of_jepsen_are_read_however_they_are_written() {
     for (log, expected) in [
-        // Texts, and JSON over several lines.
+        // String values, and multi-line JSON.
         (
             "[\n {\"process\": 0, \"type\": \"invoke\",\n  \"f\": \"append\", \"key\": \"a\", \"value\": \"x {1} y\"},\n \
              {\"process\": 0, \"type\": \"ok\", \"f\": \"append\", \"key\": \"a\", \"value\": \"x {1} y\"}]",
             &["0 Append a \"x {1} y\" 0-1"][..],
         ),
-        // Keys that stand in the value, a nemesis, and an error that says nothing of the value.
+        // Keys inside values, a nemesis entry, and a failure that implies nothing about the value.
         (
             "{:type :invoke, :f :read, :value [7 nil], :process 0}\n\
              {:type :info, :f :start, :value nil, :process :nemesis}\n\
@@ -254,7 +257,7 @@ fn histories_of_jepsen_are_read_however_they_are_written() {
              {:type :fail, :f :cas, :value [7 [3 4]], :process 0, :error :unavailable}\n",
             &["0 Read 7 3 0-2", "0 Stretch failed: cas [7 [3 4]] refused 3-4"],
         ),
-        // A transaction, behind a comment, and columns apart by blanks.
+        // A transaction after a comment, then space-separated columns.
         (
             "; a comment\n[{:type :invoke,\n :f :txn,\n :value [[:read :x nil] [:write :y 2]],\n :process 3}\n\
              {:type :ok, :f :txn, :value [[:read :x 1] [:write :y 2]], :process 3}]",
@@ -303,7 +306,7 @@ fn both_sides_of_a_call_are_read_from_one_span_of_zipkins_first_version() {
         format!("[{{\"traceId\":\"1\",\"id\":\"2\",\"name\":\"get\",\"annotations\":[{}]}}]", all.join(","));
     let report = Report::of(&story("zipkin", &log).executions[0]);
     assert_eq!((report.events, report.hosts, report.edges, report.ordered_pairs), (4, 2, 2, 6));
-    // Whose other spans are, their tags say; and the server's side of their parent is what caused them.
+    // Other spans get their service from their tags, and are caused by the server side of their parent.
     let tag = |value: &str, service: &str| {
         format!("{{\"key\":\"k\",\"value\":{value},\"endpoint\":{{\"serviceName\":\"{service}\"}}}}")
     };
@@ -323,7 +326,7 @@ fn whoever_calls_by_a_subsegment_goes_on_after_the_segment_that_served_it() {
     let back = r#"{"id":"b","name":"back","trace_id":"1-5e-1","parent_id":"s","start_time":1.7E9,"end_time":1700000000.5}"#;
     let front = r#"{"id":"f","name":"front","trace_id":"1-5e-1","start_time":1700000000.0,"end_time":1700000001.0,
         "subsegments":[{"id":"s","name":"back","namespace":"remote","start_time":1700000000.2,"end_time":1700000000.8}]}"#;
-    // As the service stores them, and as its command prints them.
+    // Both the form that X-Ray stores and the form that its CLI prints.
     let held = |document: &str| {
         format!("{{\"Id\":\"x\",\"Document\":{}}}", serde_json::to_string(document).expect("a text"))
     };
@@ -415,7 +418,7 @@ fn a_clock_may_stand_without_brackets_where_it_is_certain() {
         assert_eq!((import.format, trace.messages()), ("lines", 1), "{log}");
         assert_eq!(labels, ["asks", "hears", "answers"]);
     }
-    // Jobs and errors are counted as well, and what does not rise is no clock.
+    // Counts of jobs and errors are not clocks, and neither are values that never increase.
     for log in
         ["worker=ann jobs=3 errors=0\nworker=ben jobs=4 errors=1\n", "ann ann:1 ben:2\nann ann:1 ben:2\n"]
     {
@@ -438,9 +441,9 @@ fn rows_of_numbers_are_no_clocks() {
     for (log, messages) in [
         ("P1 [1, 0] sends\nP2 [1, 1] hears\n", 1),
         ("process 1 [1, 0] sends\nprocess 2 [0, 1] waits\nprocess 2 [1, 2] hears\n", 1),
-        // Verbs differ more often than hosts do, and have no place of their own.
+        // The verbs vary more than the hosts do, and match no vector index.
         ("P1 [1,0,0] send\nP2 [1,1,0] recv\nP2 [1,2,1] recv\nP1 [2,0,0] work\n", 1),
-        // A part of a log, with one line of each.
+        // A partial log, with one line per host.
         ("P1 [3, 0] sends\nP2 [3, 2] hears\n", 1),
         ("P1 [3, 0] works\nP2 [0, 2] works\n", 0),
         ("thread 1 [1, 0] sends\nthread 2 [1, 1] hears\n", 1),
@@ -477,7 +480,7 @@ fn a_rule_parts_executions_that_count_anew() {
     assert_eq!(both, [("execution 1".to_owned(), 2), ("execution 2".to_owned(), 2)]);
     let named = executions(&format!("=== calm ===\n{first}=== storm ===\n{first}"));
     assert_eq!(named, [("calm".to_owned(), 2), ("storm".to_owned(), 2)]);
-    // A rule within an execution, and one between its hosts.
+    // A separator line within an execution, or between its hosts, does not split it.
     assert_eq!(executions(&format!("{first}======\nasks again\nann {{\"ann\":2}}\n")).len(), 1);
     assert_eq!(executions(&first.replace("hears", "======\nhears")).len(), 1);
 }

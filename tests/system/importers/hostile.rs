@@ -1,5 +1,5 @@
-//! What strangers may drop on the page: mutilated logs, impossible clocks and any expression. Whatever comes is read or
-//! refused in one sentence. Large logs are in `tests/sweeps/importers.rs`.
+//! Tests the importers on untrusted input: mutated logs, impossible clocks and arbitrary regexes. Each must
+//! be parsed or rejected with a one-sentence error. Large logs are tested in `tests/sweeps/importers.rs`.
 
 use std::sync::LazyLock;
 
@@ -12,7 +12,7 @@ use proptest::prelude::*;
 
 use super::soundness::{hold, hold_trace, read};
 
-/// A log of every format, those of ShiViz first.
+/// Sample logs in every format, starting with the ShiViz ones.
 static LOGS: LazyLock<Vec<&str>> = LazyLock::new(|| {
     let story = super::formats::STORY.iter().map(|(_, log)| *log).filter(|log| !log.is_empty());
     let others = [
@@ -29,7 +29,7 @@ static LOGS: LazyLock<Vec<&str>> = LazyLock::new(|| {
     story.chain(others).collect()
 });
 
-/// The fuzzer begins with the same files.
+/// The fuzzer uses the same sample logs as its seed corpus.
 #[test]
 fn every_reader_has_a_log_to_mutilate() {
     for format in ALL {
@@ -39,7 +39,7 @@ fn every_reader_has_a_log_to_mutilate() {
     }
 }
 
-/// Letters of which a change is made: those that mean something in some format.
+/// The bytes that random edits insert, chosen because they are significant in some log format.
 const LETTERS: &[u8] = b"{}[]()\"\\:,.0123456789 -=<>|@&#+\n\r\tabz_\xff\xc3\0";
 
 #[test]
@@ -60,7 +60,7 @@ fn a_lost_message_of_the_first_node_to_itself_is_drawn_as_text() {
     assert!(!log_figure::text(trace, Axis::TrueTime).is_empty());
 }
 
-/// A change to a text: where, how much is taken out, and what is put in.
+/// A text mutation: `(position, number of bytes to remove, bytes to insert)`.
 type Edit = (usize, usize, Vec<u8>);
 
 fn edits() -> impl Strategy<Value = Vec<Edit>> {
@@ -107,12 +107,12 @@ proptest! {
         let log: String = clocks.iter().map(line).collect();
         let found = read(log.as_bytes(), &Options::default());
         hold(&found);
-        // Clocks most of which do not count their own hosts are no log.
+        // A log may be rejected only if most of its clocks have no entry for their own host.
         let Ok(found) = found else {
             prop_assert!(clocks.iter().filter(|(host, counts)| counts[*host] == 0).count() * 2 > clocks.len());
             return Ok(());
         };
-        // What is told to be whole and sound is: every clock is what the arrows say.
+        // If no errors or gaps are reported, the clocks must agree with the imported causal graph.
         let execution = &found.executions[0];
         if execution.remarks.errors.is_empty() && execution.remarks.gaps.count == 0 {
             let stated: u32 = clocks.iter().flat_map(|(_, counts)| counts).sum();

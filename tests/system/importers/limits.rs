@@ -1,4 +1,5 @@
-//! The manual lists the limits as they are. That they are kept is tried in `tests/sweeps/importers.rs`.
+//! Checks that the manual lists the actual input limits. `tests/sweeps/importers.rs` checks that they are
+//! enforced.
 
 use lightcone::formats::{Unread, notation};
 use lightcone_import::limits::*;

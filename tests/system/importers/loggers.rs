@@ -1,8 +1,8 @@
-//! Logs as the loggers of many languages and tools write them, each with what must come out of it.
+//! Tests the import of sample output from the logging libraries of many languages and tools.
 
 use super::report;
 
-/// A log, and how many hosts, events and arrows between hosts it has.
+/// Sample logs, each with its expected numbers of hosts, events and causal edges between hosts.
 const LOGS: [(&str, [usize; 3]); 33] = [
     (
         r#"{"timestamp":"2024-05-01T10:00:00.000001Z","level":"INFO","fields":{"message":"send prepare","vclock":"{\"coord\": 1}"},"target":"tpc::coordinator","span":{"node":"coord","name":"node"},"spans":[{"node":"coord","name":"node"}]}

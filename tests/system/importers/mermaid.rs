@@ -1,4 +1,4 @@
-//! A log exported as a sequence diagram of Mermaid.
+//! Tests exporting a log as a Mermaid sequence diagram.
 
 use lightcone::formats::mermaid::write;
 use lightcone::formats::{Options, import};
@@ -27,7 +27,7 @@ fn a_log_becomes_a_sequence() {
 
 #[test]
 fn a_message_that_arrives_long_after_has_a_note_where_it_was_sent() {
-    // Between the send and its receive only a third does something: a few events, or many.
+    // Between the send and its receive, a third host has `events` unrelated events.
     let sequence = |events: u32| {
         let others: String = (1..=events).map(|nth| format!("c {{\"c\":{nth}}}\nworks\n")).collect();
         let log = format!("a {{\"a\":1}}\nasks\n{others}b {{\"b\":1,\"a\":1,\"c\":{events}}}\nhears\n");

@@ -1,8 +1,10 @@
-//! Lines that tell of messages and causes by name, as people's programs print them: whose each event is, and what caused it.
+//! Tests how hosts and causal edges are inferred from free-form log lines that mention messages and causes by
+//! name.
 
 use super::only;
 
-/// A log, and of each event its host, which line caused which elsewhere, and how many errors there are.
+/// A log and its expected summary: the host of each event, the edges between hosts as `line>line`, and the
+/// error count if there are errors.
 type Case = (&'static str, &'static str);
 
 pub(super) fn check(cases: &[Case]) {

@@ -1,4 +1,4 @@
-//! The page about the notation is right: every figure on it can be read, and does what it says.
+//! Checks that every example figure in `www/notation.md` parses and behaves as that page describes.
 
 use lightcone::analysis::{Causality, Relation};
 use lightcone::app::log_figure::{self, Form};
@@ -7,7 +7,7 @@ use lightcone::diagram::{Axis, Theme};
 use lightcone::formats::notation::{self, Figure};
 use lightcone::sim::{EventKind, MessageState, Trace};
 
-/// The figures of the page, in order.
+/// Parses the example figures in `www/notation.md`, in order.
 fn figures() -> Vec<Figure> {
     let page = include_str!("../../../www/notation.md");
     let texts = page.split("```figure\n").skip(1).map(|rest| rest.split("```").next().unwrap_or_default());
@@ -22,22 +22,23 @@ fn event(trace: &Trace, label: &str) -> EventId {
     trace.events().find(|&event| trace.label(event) == label).unwrap_or_else(|| panic!("{label} happens"))
 }
 
-/// What the text round each figure says of it: what each lane does, in order. A receive is written `<label`, and a send
+/// The expected events on each lane of each example figure. A receive is written `<label`, and a send
 /// `label>`.
 const SAID: [&str; 11] = [
     "alice: dear Bob>, <dear Alice, a parcel>, a note that overtakes it>. bob: dear Alice>, <dear Bob, wonders. \
      carol: <a note that overtakes it, never seen>, <a parcel",
-    // Three lines pass.
+    // A wait of three time steps.
     "a: first. b: much later",
-    // They cross.
+    // The two messages cross.
     "a: question>, <question. b: question>, <question",
     "ground station: wake up>. sat-1: <wake up",
-    // The answer stands on the next line.
+    // The reply is on the line after the request.
     "client: request>, <reply. server: <request, reply>",
-    // The fast one overtakes the slow one, and what comes twice comes before the next line and before the third.
+    // The fast message overtakes the slow one. The duplicated one arrives before the next line, and again
+    // before the third.
     "a: slow>, fast>, again and again>, never seen>, <enough, one more>. \
      b: <fast, <slow, <again and again, enough>, <again and again. c: <one more, <enough",
-    // cleo hears the answer first, and hands the question on first.
+    // cleo receives the answer first, but delivers the question first.
     "ann: when?>. ben: <when?, at noon>. cleo: <at noon, <when?, delivers when?, delivers at noon",
     "a: work, yes, the log, no answer, , , , ",
     "a: mine>. b: <mine, believes it",
@@ -69,7 +70,7 @@ fn every_figure_of_the_page_is_drawn() {
     for Figure { title, trace } in &figures {
         let svg = log_figure::svg(title, trace, &form());
         assert!(svg.ends_with("</svg>\n"), "{title}");
-        // Nobody has said how long anything takes.
+        // A figure has no real durations, so none may be shown.
         assert!(!svg.contains(" ms"), "{svg}");
         for event in trace.events() {
             assert!(trace.causes(event).all(|cause| trace.at(cause) < trace.at(event)), "{title}");

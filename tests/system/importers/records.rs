@@ -1,4 +1,4 @@
-//! What was read from a log of any format is written as our own JSON and read again: it is the same log.
+//! Checks that a log imported from any format survives a round trip through Lightcone's JSON format.
 
 use lightcone::analysis::Causality;
 use lightcone::base::EventId;
@@ -31,7 +31,7 @@ fn assert_read_back(one: &Execution, what: &str) {
     let rest = |it: &Execution| (it.name.clone(), it.remarks.clone());
     assert_eq!(rest(one), rest(&other), "{what}");
     assert_eq!(Report::of(one), Report::of(&other), "{what}");
-    // What was read back is written as it was.
+    // Exporting the re-imported log gives the same text.
     assert_eq!(text, written(&other), "{what}");
 }
 
@@ -79,7 +79,7 @@ fn what_only_a_log_says_is_in_the_file() {
     let suspects = events.iter().filter(|event| event["suspect"] == true).count();
     assert_eq!(suspects, troubles.trace.suspects().len());
     let both = events.iter().find(|event| event["label"] == "both").expect("the event");
-    // It learnt of two hosts at once, and the messages say so from their side.
+    // The event receives from two hosts at once, and both messages list it as their arrival.
     let received = both["received"].as_array().expect("two messages");
     assert_eq!((received.len(), &received[0], &both["line"]), (2, &both["message"], &6.into()));
     for message in received {
@@ -124,7 +124,7 @@ fn a_figure_is_read_back_with_what_was_lost_and_who_was_down() {
 
 #[test]
 fn the_causality_of_a_large_log_is_the_same() {
-    // Forty hosts gossip: whoever tells is told by the one before.
+    // Forty hosts gossip: each event merges the clock of a random host.
     let mut state = 7_u32;
     let mut clocks = vec![vec![0_u32; 40]; 40];
     let mut log = String::new();

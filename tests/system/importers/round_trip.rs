@@ -1,4 +1,5 @@
-//! What is written can be read again: a run as JSON gives the run, and as a file for ShiViz its happens-before.
+//! Tests that exported runs can be imported again. JSON preserves the run, and the ShiViz format preserves
+//! its happens-before relation.
 
 use std::collections::BTreeSet;
 
@@ -11,10 +12,11 @@ use lightcone::sim::{Engine, EventKind, Settings, Tape, Trace};
 
 use super::report;
 
-/// More turns show nothing new.
+/// The maximum number of turns to simulate per scene. Longer runs would add no coverage.
 const TURNS: u64 = 1_500;
 
-/// With loss and copies, so that there are messages in every state.
+/// Runs `scene` with the `broken` faults enabled. Loss and duplication are set to 10 %, so that messages end
+/// up in every state.
 fn run(scene: &str, broken: &[&str]) -> Engine {
     let settings = Settings {
         assume: broken.iter().map(|fault| ((*fault).to_owned(), false)).collect(),
@@ -33,12 +35,12 @@ fn read(bytes: &[u8], format: &str) -> Execution {
     import.executions.remove(0)
 }
 
-/// Where each event is in another trace: the event of the same name and number.
+/// Maps each event of `trace` to the event in `other` with the same node name and per-node sequence number.
 fn same_events(trace: &Trace, other: &Trace) -> Vec<EventId> {
     let causality = Causality::of(other);
     let place = |event| {
         let name = trace.name(trace.node(event));
-        // ShiViz has no blanks in names, and a file for it says so by a line below.
+        // ShiViz does not allow spaces in names, so the export replaces them with underscores.
         let plain = name.replace(' ', "_");
         let is_it = |it: &String| it == name || *it == plain;
         let node = other.names().iter().position(is_it).expect("the node has events");
@@ -63,7 +65,7 @@ fn assert_same_order(scene: &str, trace: &Trace, other: &Trace) {
 
 #[test]
 fn a_run_of_every_scene_is_written_in_each_format_and_read_back() {
-    // One run has every fault, so that there are lines of fate with most units.
+    // One run enables every fault, so that its fate entries cover most units.
     let every: Vec<&str> = lightcone::faults::ALL.iter().map(|fault| fault.id).collect();
     let runs =
         scenes::ALL.iter().map(|scene| (scene.id, &["reliable"][..])).chain([("telemetry", &every[..])]);
@@ -98,13 +100,13 @@ fn a_file_for_shiviz_gives_the_same_happens_before(scene: &str, trace: &Trace) {
     let found = read(&file, "shiviz");
     assert_eq!((found.remarks.errors.as_slice(), found.remarks.unread.count), (&[][..], 0), "{scene}");
     assert_same_order(scene, trace, &found.trace);
-    // And once more: what was read is written as it was.
+    // A second round trip preserves the order too.
     let mut again = Vec::new();
     shiviz_file::write(&found.trace, &mut again).expect("memory");
     assert_same_order(scene, &found.trace, &read(&again, "shiviz").trace);
 }
 
-/// Gives the number of copies.
+/// Checks the Mermaid export of `trace`, and returns the number of duplicate deliveries.
 fn a_sequence_has_every_message_and_says_what_it_lacks(scene: &str, trace: &Trace) -> usize {
     let mut file = Vec::new();
     mermaid::write(trace, &mut file).expect("memory");
@@ -151,7 +153,8 @@ fn an_exported_run_is_read_back_with_all_that_it_says(scene: &str, trace: &Trace
     assert!(report.edges <= trace.messages());
 }
 
-/// Gives how many messages are overheard before they arrive, and how many copies arrive.
+/// Checks that duplicates are numbered in arrival order, ignoring eavesdropped messages. Returns the number
+/// of messages overheard before delivery, and the number of duplicate deliveries.
 fn copies_are_numbered_as_they_arrive_and_what_is_overheard_is_none(
     scene: &str,
     found: &Trace,
@@ -197,7 +200,7 @@ fn names_and_words_that_shiviz_would_misread_are_written_so_that_it_does_not() {
 
 #[test]
 fn events_that_look_like_another_format_are_read_as_what_they_are() {
-    // Found by the siege: with names such as these, most lines are objects of JSON.
+    // Found by fuzzing: with names like these, most lines look like JSON objects.
     for text in
         ["{\"alice\":1}", "State 1: <Initial predicate>", "=== Execution #two ===", "Initialization Complete"]
     {
