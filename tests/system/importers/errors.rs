@@ -52,7 +52,7 @@ fn check(short: &str, expected: &[(u32, &str, &str)]) {
 }
 
 #[test]
-fn a_sound_log_has_no_errors() {
+fn valid_log_has_no_errors() {
     check("a a1; a a2; b b1 a2; b b2 a2; a a3 b2", &[]);
     // Zero entries are ignored, even for unknown hosts.
     check("a a1 b0 z0; b b1", &[]);
@@ -77,7 +77,7 @@ fn missing(short: &str, expected: &[(u32, &str)]) {
 }
 
 #[test]
-fn a_part_of_a_log_is_a_log() {
+fn partial_log_reports_gaps_but_no_errors() {
     missing("a a1; a a3; a a4", &[(2, "from 1 (line 1) to 3")]);
     missing("a a2; a a3", &[(1, "counts 2: those before it")]);
     missing("a a1; a a3; b b1 a2", &[(2, "from 1 (line 1) to 3")]);
@@ -89,12 +89,12 @@ fn a_part_of_a_log_is_a_log() {
 }
 
 #[test]
-fn a_clock_counts_its_own_host() {
+fn clock_without_an_entry_for_its_own_host_is_an_error() {
     check("a a1; a b1; b b1", &[(2, "gap", "leaves out its own host; it should say \"a\":2")]);
 }
 
 #[test]
-fn one_wrong_number_is_one_error_where_it_stands() {
+fn single_wrong_entry_is_reported_once_on_its_own_line() {
     check("b b1; c c1; c c2; c c3; c c2 b1; c c5 b1", &[(5, "non-monotone", "should say \"c\":4")]);
     check("a a1; a a2; a a9; a a4; a a5", &[(3, "gap", "should say \"a\":3")]);
     check("a a1; a a2; a a4; a a4", &[(3, "gap", "should say \"a\":3")]);
@@ -109,7 +109,7 @@ fn one_wrong_number_is_one_error_where_it_stands() {
 }
 
 #[test]
-fn counts_that_stand_still_or_fall_are_not_monotone() {
+fn repeated_or_decreasing_counters_are_non_monotone_errors() {
     check("a a1; a a1", &[(2, "non-monotone", "\"a\":2")]);
     check("b b1; b b2; a a1 b2; a a2 b1", &[(4, "non-monotone", "\"b\" falls from 2 (line 5) to 1")]);
     check("b b1; b b2; a a1 b2; a a2; a a3", &[(4, "non-monotone", "\"b\":2 or more")]);
@@ -120,7 +120,7 @@ fn counts_that_stand_still_or_fall_are_not_monotone() {
 }
 
 #[test]
-fn what_a_cause_knew_must_be_known() {
+fn clock_below_that_of_its_cause_is_a_transitivity_error() {
     check("a a1; b b1 a1; c c1 b1", &[(3, "intransitive", "\"b\":1 (line 3), which knew more of others")]);
     check("a a1; b b1 a1; c c1 b1", &[(3, "intransitive", "\"a\":1 or more")]);
     check("a a1; a a2; b b1 a2; c c1 b1 a1", &[(4, "intransitive", "says \"a\":1")]);
@@ -129,7 +129,7 @@ fn what_a_cause_knew_must_be_known() {
 }
 
 #[test]
-fn events_cannot_follow_from_themselves() {
+fn causal_cycles_are_reported() {
     check("a a1 b1; b b1 a1", &[(1, "cycle", "or else line 3 is wrong")]);
     // No single wrong entry explains these cycles.
     check(
@@ -147,7 +147,7 @@ fn events_cannot_follow_from_themselves() {
 }
 
 #[test]
-fn hosts_that_are_misspelt_are_unknown() {
+fn misspelt_hosts_are_reported_as_unknown() {
     check("gate gate1; web web1 gaet1", &[(2, "unknown-host", "\"gate\" has")]);
     // The error is reported where the name first appears.
     check(
@@ -157,7 +157,7 @@ fn hosts_that_are_misspelt_are_unknown() {
 }
 
 #[test]
-fn nobody_can_know_of_more_events_than_there_are() {
+fn clock_entry_beyond_the_event_count_of_a_host_is_an_error() {
     check("a a1; b b1 a5", &[(2, "too-much", "\"a\":1 or less")]);
     check("a a1; b b1 a5; b b2 a5; c c1 a5 b2", &[(2, "too-much", "5 events of \"a\", which has only 1")]);
 }
@@ -171,7 +171,7 @@ fn one_line_may_be_wrong_in_several_ways() {
 }
 
 #[test]
-fn the_pairs_of_what_is_sound_are_counted() {
+fn pair_counts_exclude_invalid_events() {
     // c1 is invalid and excluded. a1 → b1 is ordered, and d1 is concurrent with both.
     let found = report(&log("a a1; b b1 a1; c c1 b1; d d1"));
     assert_eq!((found.ordered_pairs, found.concurrent_pairs, found.edges, found.events), (1, 2, 2, 4));
@@ -196,7 +196,7 @@ fn the_last_lines_of_a_host_may_be_missing() {
 }
 
 #[test]
-fn lines_that_changed_places_have_no_wrong_number() {
+fn swapped_lines_are_not_errors() {
     check("a a1; a a5; a a3; a a4; a a2; a a6", &[]);
 }
 

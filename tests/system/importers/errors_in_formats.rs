@@ -131,7 +131,7 @@ fn put(out: &mut String, text: std::fmt::Arguments<'_>) {
 }
 
 #[test]
-fn every_kind_of_error_is_told_in_every_format() {
+fn every_error_kind_is_reported_in_every_format() {
     for (format, first, write, last, on_line) in FORMS {
         for (short, expected) in STORIES {
             let mut log = first.to_owned();

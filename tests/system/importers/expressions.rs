@@ -31,7 +31,7 @@ fn unread(import: &Import) -> Vec<u32> {
 }
 
 #[test]
-fn groups_are_found_wherever_they_stand() {
+fn named_groups_are_extracted_from_any_position() {
     let log = "# start\n[12:01] <node-1> v={\"node-1\": 1} :: sends\nnoise\n[12:02] <node-2> v={\"node-1\":1, \"node-2\":1} :: hears\n";
     let parser = r"^\[(?<time>\d+:\d+)\] <(?<host>[^>\n]+)> v=(?<clock>{[^}\n]*}) :: (?<event>.*)$";
     let found = read(log, &options(parser, ""));
@@ -44,7 +44,7 @@ fn groups_are_found_wherever_they_stand() {
 }
 
 #[test]
-fn events_may_stretch_over_lines() {
+fn events_can_span_multiple_lines() {
     let log = "BEGIN a\n  clock {\"a\":1}\n  says one\nEND\nstray\nBEGIN b\n  clock {\"a\":1,\n    \"b\":1}\n  says two\nEND\n";
     let parser = r"BEGIN (?<host>\w+)\s+clock (?<clock>{[^}]*})\s+says (?<event>.*)\s+END";
     let found = read(log, &options(parser, ""));
@@ -53,7 +53,7 @@ fn events_may_stretch_over_lines() {
 }
 
 #[test]
-fn the_head_of_a_log_is_its_expression() {
+fn log_header_can_define_the_parser_regex() {
     let head = "(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})\n\n";
     let found = read(&format!("{head}x\na {{\"a\":1}}\n"), &Options::default());
     assert_eq!((found.format, events(&found, 0)), ("shiviz", vec!["4 a x".to_owned()]));
@@ -70,7 +70,7 @@ fn the_head_of_a_log_is_its_expression() {
 }
 
 #[test]
-fn executions_are_told_apart_and_chosen_by_name() {
+fn delimiter_splits_executions_that_can_be_selected_by_name() {
     let log = "junk\n=== first ===\na {\"a\":1}\nx\n=== ===\nb {\"b\":1}\ny\n=== first ===\nc {\"c\":1}\nz\nd {\"d\":2}\n!\n";
     let mut wanted = options("", "^===(?<trace>.*)===$");
     let found = read(log, &wanted);
@@ -86,7 +86,7 @@ fn executions_are_told_apart_and_chosen_by_name() {
 }
 
 #[test]
-fn groups_may_name_messages_and_causes() {
+fn regex_groups_can_capture_message_and_parent_ids() {
     let log = "1 ann SEND m1\n2 ben RECV m1\n3 ben SEND m2\n4 ann RECV m2\n";
     for parser in [
         r"(?<host>\w+) (?<verb>\w+) (?<message>\w+)$",
@@ -103,7 +103,7 @@ fn groups_may_name_messages_and_causes() {
 }
 
 #[test]
-fn what_cannot_be_read_says_why() {
+fn invalid_regex_or_unmatched_log_is_rejected_with_a_reason() {
     let log = "a {\"a\":1}\nx\n";
     let bad = |parser: &str, delimiter: &str| refusal(log, &options(parser, delimiter));
     assert!(bad("(?<host>a)", "").contains("no group clock"));
@@ -127,7 +127,7 @@ fn a_clock_that_cannot_be_read_is_listed_with_the_reason() {
 }
 
 #[test]
-fn readings_are_kept_as_they_are_stated() {
+fn logged_wall_clock_times_are_preserved() {
     let log = "5000000000000 a {\"a\":1}\nx\n4000000000000 b {\"a\":1,\"b\":1}\ny\n";
     let parser = r"(?<timestamp>\d+) (?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
     let trace = read(log, &options(parser, "")).executions.remove(0).trace;

@@ -59,7 +59,7 @@ fn find(log: &str) -> (&'static str, Execution) {
 }
 
 #[test]
-fn the_story_is_the_same_in_every_format() {
+fn sample_execution_imports_identically_from_every_format() {
     for (format, log) in STORY.into_iter().filter(|(_, log)| !log.is_empty()) {
         let found = story(format, log);
         assert_eq!(found.format, format, "{log}");
@@ -84,7 +84,7 @@ fn the_story_is_the_same_in_every_format() {
 }
 
 #[test]
-fn lines_may_end_as_they_do_elsewhere() {
+fn crlf_bom_and_trailing_newlines_are_tolerated() {
     for (format, log) in STORY.into_iter().filter(|(_, log)| !log.is_empty()) {
         let changed = [
             log.replace('\n', "\r\n"),
@@ -100,7 +100,7 @@ fn lines_may_end_as_they_do_elsewhere() {
 }
 
 #[test]
-fn readings_are_kept_and_effects_come_after_their_causes() {
+fn wall_clock_times_are_preserved_and_events_are_placed_in_causal_order() {
     for log in [include_str!("../../logs/tsviz.log"), include_str!("../../logs/govector-readings.log")] {
         let (_, Execution { trace, .. }) = find(log);
         let walls: Vec<i64> = trace.events().map(|event| trace.wall(event).0).collect();
@@ -160,7 +160,7 @@ fn a_file_of_govector_may_hold_several_executions() {
 }
 
 #[test]
-fn states_of_tlc_without_a_clock_are_listed() {
+fn tlc_states_without_a_clock_are_reported_as_skipped() {
     let log = include_str!("../../logs/tlc.log");
     let without = log.replace("/\\ Clock = \"{\\\"alice\\\":1,\\\"bob\\\":2,\\\"carol\\\":0}\"\n", "");
     let found = story("tlc", &without).executions.remove(0);
@@ -173,7 +173,7 @@ fn states_of_tlc_without_a_clock_are_listed() {
 }
 
 #[test]
-fn objects_that_are_no_events_are_listed() {
+fn non_event_json_entries_are_reported_as_skipped() {
     let log = "{\"host\":\"a\",\"clock\":{\"a\":1}}\n{\"level\":\"info\"}\nplain text\n\n{\"host\":\"a\",\"clock\":{\"a\":2}}\n{\"host\":\"a\",\"clock\":{\"a\":[]}}\n";
     let found = story("ndjson", log).executions.remove(0);
     assert_eq!(found.trace.len(), 2);
@@ -195,7 +195,7 @@ fn objects_that_are_no_events_are_listed() {
 }
 
 #[test]
-fn broken_json_says_where() {
+fn json_syntax_errors_have_a_position() {
     let bad = |log: &str| {
         import(log.as_bytes(), &Options::default()).map_or_else(|bad| bad.0, |it| panic!("{it:?}"))
     };
@@ -205,7 +205,7 @@ fn broken_json_says_where() {
 }
 
 #[test]
-fn a_history_of_jepsen_opens_as_operations() {
+fn jepsen_history_imports_as_operations() {
     let edn = include_str!("../../logs/history.edn");
     let printed = "INFO  jepsen.util - 0\t:invoke\t:write\t3\nINFO  jepsen.util - 1\t:invoke\t:read\tnil\n\
                    INFO  jepsen.util - 0\t:ok\t:write\t3\nINFO  jepsen.util - 1\t:ok\t:read\t3\n\
@@ -240,7 +240,7 @@ fn operations(trace: &Trace) -> Vec<String> {
 }
 
 #[test]
-fn histories_of_jepsen_are_read_however_they_are_written() {
+fn jepsen_syntax_variants_are_parsed() {
     for (log, expected) in [
         // String values, and multi-line JSON.
         (
@@ -275,7 +275,7 @@ fn histories_of_jepsen_are_read_however_they_are_written() {
 }
 
 #[test]
-fn clocks_are_found_in_lines_however_a_language_prints_them() {
+fn clocks_are_recognised_in_the_map_syntax_of_many_languages() {
     for [a, b, c] in [
         [
             "defaultdict(<class 'int'>, {'A': 1})",
@@ -296,7 +296,7 @@ fn clocks_are_found_in_lines_however_a_language_prints_them() {
 }
 
 #[test]
-fn both_sides_of_a_call_are_read_from_one_span_of_zipkins_first_version() {
+fn zipkin_v1_span_yields_client_and_server_events() {
     let side = |value: &str, at: u32, service: &str| {
         format!("{{\"timestamp\":{at},\"value\":\"{value}\",\"endpoint\":{{\"serviceName\":\"{service}\"}}}}")
     };
@@ -322,7 +322,7 @@ fn both_sides_of_a_call_are_read_from_one_span_of_zipkins_first_version() {
 }
 
 #[test]
-fn whoever_calls_by_a_subsegment_goes_on_after_the_segment_that_served_it() {
+fn xray_remote_subsegment_ends_after_the_segment_it_calls() {
     let back = r#"{"id":"b","name":"back","trace_id":"1-5e-1","parent_id":"s","start_time":1.7E9,"end_time":1700000000.5}"#;
     let front = r#"{"id":"f","name":"front","trace_id":"1-5e-1","start_time":1700000000.0,"end_time":1700000001.0,
         "subsegments":[{"id":"s","name":"back","namespace":"remote","start_time":1700000000.2,"end_time":1700000000.8}]}"#;
@@ -339,7 +339,7 @@ fn whoever_calls_by_a_subsegment_goes_on_after_the_segment_that_served_it() {
 }
 
 #[test]
-fn what_a_logger_writes_around_the_text_is_no_part_of_it() {
+fn logger_metadata_is_stripped_from_event_labels() {
     for around in [
         "2026-03-01 12:00:00,123 - HOST - INFO - TEXT - clock={'HOST': #}",
         "12:00:00.123 [main] INFO com.x.Node - HOST TEXT VC={HOST=#}",
@@ -389,7 +389,7 @@ fn tables_are_read_as_spreadsheets_save_them() {
 }
 
 #[test]
-fn what_is_no_log_is_refused_for_what_it_is() {
+fn non_log_files_are_rejected_with_a_specific_reason() {
     for (text, expected) in [
         ("", "is empty"),
         ("<!doctype html>\n<p>a {\"a\":1}</p>\n", "no log"),
@@ -407,7 +407,7 @@ fn what_is_no_log_is_refused_for_what_it_is() {
 }
 
 #[test]
-fn a_clock_may_stand_without_brackets_where_it_is_certain() {
+fn unbracketed_clocks_are_accepted_when_unambiguous() {
     for log in [
         "ann ann:1 ben:0 asks\nben ann:1 ben:1 hears\nben ann:1 ben:2 answers\n",
         "10:00:01 [ann] ann=1, ben=0 asks\n10:00:02 [ben] ann=1, ben=1 hears\n10:00:03 [ben] ann=1, ben=2 answers\n",
@@ -427,7 +427,7 @@ fn a_clock_may_stand_without_brackets_where_it_is_certain() {
 }
 
 #[test]
-fn rows_of_numbers_are_no_clocks() {
+fn numeric_rows_are_not_mistaken_for_clocks() {
     for log in [
         "row 1 [1, 2, 3]\nrow 2 [4, 5, 6]\nrow 3 [7, 8, 9]\n",
         "epoch 1 [0, 0]\nepoch 2 [0, 1]\nepoch 3 [5, 1]\n",
@@ -453,7 +453,7 @@ fn rows_of_numbers_are_no_clocks() {
 }
 
 #[test]
-fn where_lines_come_from_is_no_part_of_them() {
+fn docker_compose_and_grep_prefixes_are_stripped() {
     let lines = ["ann {\"ann\":1}", "asks", "ben {\"ann\":1, \"ben\":1}", "hears"];
     let composed: String =
         (0..).zip(lines).map(|(at, line)| format!("{}-1  | {line}\n", ["ann", "ben"][at / 2])).collect();
@@ -470,7 +470,7 @@ fn where_lines_come_from_is_no_part_of_them() {
 }
 
 #[test]
-fn a_rule_parts_executions_that_count_anew() {
+fn separator_line_splits_executions_only_if_clocks_restart() {
     let first = "asks\nann {\"ann\":1}\nhears\nben {\"ann\":1, \"ben\":1}\n";
     let executions = |log: &str| -> Vec<(String, usize)> {
         let found = super::read(log).executions;

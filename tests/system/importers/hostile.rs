@@ -31,7 +31,7 @@ static LOGS: LazyLock<Vec<&str>> = LazyLock::new(|| {
 
 /// The fuzzer uses the same sample logs as its seed corpus.
 #[test]
-fn every_reader_has_a_log_to_mutilate() {
+fn every_format_has_a_sample_log_to_mutate() {
     for format in ALL {
         let options = super::formats::options_for(format.id);
         let is_its = |log: &&str| read(log.as_bytes(), &options).is_ok_and(|it| it.format == format.id);
@@ -82,12 +82,12 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 400, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn mutilated_logs_are_read_or_refused(log in 0..LOGS.len(), edits in edits()) {
+    fn mutated_logs_parse_or_fail_cleanly(log in 0..LOGS.len(), edits in edits()) {
         hold(&read(&changed(LOGS[log], &edits), &Options::default()));
     }
 
     #[test]
-    fn lines_in_any_order_are_the_same_log(log in 0..2_usize, order in Just((0..6).collect::<Vec<usize>>()).prop_shuffle()) {
+    fn event_order_in_the_file_does_not_affect_the_result(log in 0..2_usize, order in Just((0..6).collect::<Vec<usize>>()).prop_shuffle()) {
         let lines: Vec<&str> = LOGS[log].lines().collect();
         let shuffled: Vec<&str> = order.iter().flat_map(|&event| &lines[2 * event..2 * event + 2]).copied().collect();
         let found = read(shuffled.join("\n").as_bytes(), &Options::default()).expect("a log");
@@ -96,7 +96,7 @@ proptest! {
     }
 
     #[test]
-    fn clocks_that_nothing_could_have_shown_are_told(
+    fn inconsistent_random_clocks_are_always_reported(
         clocks in prop::collection::vec((0..4_usize, prop::collection::vec(0..6_u32, 4)), 1..14)
     ) {
         let entry = |(host, count): (usize, &u32)| format!("\"h{host}\":{count}");
@@ -122,7 +122,7 @@ proptest! {
     }
 
     #[test]
-    fn any_expression_is_used_or_refused(
+    fn random_regexes_work_or_fail_cleanly(
         expression in "[(){}\\[\\]?<>:=!*+|.^$\\\\dwsnSab0-9,-]{0,24}",
         delimiter in "[(){}\\[\\]?<>*+|.^$\\\\ab\\n=-]{0,12}",
     ) {
@@ -134,7 +134,7 @@ proptest! {
     }
 
     #[test]
-    fn mutilated_figures_are_drawn_or_refused(edits in edits()) {
+    fn mutated_figures_parse_or_fail_cleanly(edits in edits()) {
         let text = "lanes a, b, c\na -> b +2: x & b -x a by c: y\nwait 2\nc crashes\na -> b, a: z # w\nc restarts\n";
         let text = String::from_utf8_lossy(&changed(text, &edits)).into_owned();
         match notation::read(&text) {
@@ -157,7 +157,7 @@ fn the_fuzzer_starts_from_a_log_of_every_format() {
 }
 
 #[test]
-fn a_table_a_style_sheet_and_json_that_is_cut_off_are_refused() {
+fn tensor_shapes_css_and_truncated_json_are_rejected() {
     for (text, says) in [
         ("conv1 shape [1, 64, 112]\nconv2 shape [1, 128, 56]\nconv3 shape [1, 256, 28]\n", "no event"),
         ("a {order: 1}\nb {order: 2}\np {opacity: 1}\n", "no event was found"),

@@ -5,7 +5,7 @@ use lightcone::formats::{Unread, notation};
 use lightcone_import::limits::*;
 
 #[test]
-fn the_table_of_the_manual_has_every_limit_as_it_is() {
+fn documented_limits_match_the_constants() {
     let manual = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/log-formats.md"))
         .expect("the manual");
     let section =

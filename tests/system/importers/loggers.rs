@@ -207,7 +207,7 @@ b {"a":1,"b":2} works
 ];
 
 #[test]
-fn logs_are_read_as_loggers_write_them() {
+fn output_of_common_loggers_is_imported() {
     for (log, expected) in LOGS {
         let report = report(log);
         assert_eq!([report.hosts, report.events, report.edges], expected, "{log}");

@@ -4,7 +4,7 @@ use lightcone::formats::mermaid::write;
 use lightcone::formats::{Options, import};
 
 #[test]
-fn a_log_becomes_a_sequence() {
+fn log_exports_as_a_mermaid_sequence_diagram() {
     let log = b"a {\"a\":1}\nask; now\na {\"a\":2}\nwait\nb {\"b\":1,\"a\":1}\nanswer\na {\"a\":3,\"b\":1}\n# done\n";
     let import = import(log, &Options::default()).expect("a log");
     let mut out = Vec::new();
@@ -26,7 +26,7 @@ fn a_log_becomes_a_sequence() {
 }
 
 #[test]
-fn a_message_that_arrives_long_after_has_a_note_where_it_was_sent() {
+fn long_delayed_message_gets_a_note_at_its_send() {
     // Between the send and its receive, a third host has `events` unrelated events.
     let sequence = |events: u32| {
         let others: String = (1..=events).map(|nth| format!("c {{\"c\":{nth}}}\nworks\n")).collect();

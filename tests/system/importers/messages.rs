@@ -30,7 +30,7 @@ pub(super) fn check(cases: &[Case]) {
 }
 
 #[test]
-fn hosts_are_found_whatever_stands_before_and_behind_them() {
+fn hosts_are_detected_despite_logger_prefixes_and_suffixes() {
     check(&[
         (
             r#"2024/03/01 10:00:00 node.go:33: a sent m1
@@ -175,7 +175,7 @@ receive,a,b,m1
 }
 
 #[test]
-fn messages_are_found_whatever_a_line_calls_them() {
+fn sends_and_receives_are_recognised_in_many_phrasings() {
     check(&[
         (
             r#"P0 send(P1, m1)
@@ -342,7 +342,7 @@ P0 RX m2
 }
 
 #[test]
-fn names_that_come_again_are_paired_in_order() {
+fn repeated_message_names_are_paired_in_order() {
     check(&[
         (
             r#"a sends m1 to b
@@ -410,7 +410,7 @@ b received hello from a
 }
 
 #[test]
-fn events_may_have_and_name_causes_in_any_words() {
+fn event_ids_and_causes_are_recognised_in_several_phrasings() {
     check(&[
         (
             r#"web id=e1 order placed
@@ -442,7 +442,7 @@ mail id=e3 parent=e2 mailed
 }
 
 #[test]
-fn a_clock_of_lamport_is_checked_whatever_it_is_called() {
+fn lamport_clock_is_validated_under_any_common_name() {
     for clock in [
         "Lamport clock: N",
         "Clock: N",
@@ -465,7 +465,7 @@ fn a_clock_of_lamport_is_checked_whatever_it_is_called() {
 }
 
 #[test]
-fn an_event_is_called_after_its_message_or_what_is_left_of_its_line() {
+fn event_label_is_the_message_name_or_the_rest_of_the_line() {
     for (log, labels) in [
         (
             "P0 sending Message(sender=P0, receiver=P1, body='m1')\nP1 received Message(sender=P0, receiver=P1, body='m1')\n\

@@ -47,7 +47,7 @@ const SAID: [&str; 11] = [
 ];
 
 #[test]
-fn every_figure_shows_what_the_text_says() {
+fn every_example_figure_has_the_documented_events() {
     for (Figure { trace, .. }, said) in figures().iter().zip(SAID) {
         let event = |event: EventId| match trace.kind(event) {
             EventKind::Send => format!("{}>", trace.label(event)),
@@ -79,7 +79,7 @@ fn every_figure_of_the_page_is_drawn() {
 }
 
 #[test]
-fn the_first_figure_shows_what_it_says() {
+fn first_example_has_crossing_overtaking_and_lost_messages() {
     let Figure { title, trace } = figures().remove(0);
     assert_eq!(
         (title.as_str(), trace.names()),
@@ -99,13 +99,13 @@ fn the_first_figure_shows_what_it_says() {
 }
 
 #[test]
-fn the_crossed_letters_are_drawn_as_ever() {
+fn first_example_matches_its_golden_picture() {
     let Figure { title, trace } = figures().remove(0);
     crate::golden::check("notation", &log_figure::picture(&title, &trace, &form()).draw());
 }
 
 #[test]
-fn no_word_of_a_figure_is_lost_at_its_edge() {
+fn no_figure_label_is_dropped_at_common_widths() {
     for (Figure { title, trace }, said) in figures().iter().zip(SAID) {
         for width in [640.0, 960.0, 1200.0] {
             let picture = log_figure::picture(title, trace, &Form { width, ..form() });

@@ -56,7 +56,7 @@ fn assert_same_messages(one: &Trace, other: &Trace, what: &str) {
 }
 
 #[test]
-fn a_log_of_every_format_is_read_back_from_our_own_json() {
+fn logs_of_every_format_round_trip_through_json() {
     let story = STORY.into_iter().filter(|(_, log)| !log.is_empty());
     let run = ("lightcone", include_str!("../../logs/run.json"));
     for (format, log) in story.chain([run, ("troubles", TROUBLES)]) {
@@ -67,7 +67,7 @@ fn a_log_of_every_format_is_read_back_from_our_own_json() {
 }
 
 #[test]
-fn what_only_a_log_says_is_in_the_file() {
+fn json_export_includes_import_errors_and_line_numbers() {
     let troubles = super::only(TROUBLES);
     let value: Value = serde_json::from_str(&written(&troubles)).expect("it is JSON");
     assert!(["scene", "seed", "settings"].iter().all(|field| value[field].is_null()));
@@ -89,7 +89,7 @@ fn what_only_a_log_says_is_in_the_file() {
 }
 
 #[test]
-fn an_event_that_sends_several_and_one_that_receives_and_sends_are_kept() {
+fn events_with_multiple_sends_and_receives_round_trip() {
     let log = "a {\"a\":1}\ntells all\nb {\"b\":1, \"a\":1}\npasses on\nc {\"c\":1, \"a\":1}\nhears\n\
                d {\"d\":1, \"a\":1, \"b\":1}\nhears of it\na {\"a\":2, \"c\":1, \"d\":1, \"b\":1}\nall know\n";
     let execution = super::only(log);
@@ -102,7 +102,7 @@ fn an_event_that_sends_several_and_one_that_receives_and_sends_are_kept() {
 }
 
 #[test]
-fn a_figure_is_read_back_with_what_was_lost_and_who_was_down() {
+fn figure_with_losses_and_crashes_round_trips() {
     let text = "title T\nlanes a, b, c\na -> b +2 +1: twice & b -> a: x\na -> b, c: to both\nb pauses\nwait\nb resumes\n\
                 c crashes\na decides: so be it\na -x b by storm: gone";
     let figure = notation::read(text).expect("a figure");
@@ -123,7 +123,7 @@ fn a_figure_is_read_back_with_what_was_lost_and_who_was_down() {
 }
 
 #[test]
-fn the_causality_of_a_large_log_is_the_same() {
+fn large_log_keeps_its_causal_order_after_a_round_trip() {
     // Forty hosts gossip: each event merges the clock of a random host.
     let mut state = 7_u32;
     let mut clocks = vec![vec![0_u32; 40]; 40];
@@ -151,7 +151,7 @@ fn the_causality_of_a_large_log_is_the_same() {
 }
 
 #[test]
-fn a_record_that_contradicts_itself_is_refused_with_the_place() {
+fn inconsistent_json_record_is_rejected_with_its_location() {
     let text = written(&super::only(TROUBLES));
     let check = |from, to, expected| super::assert_refused(&text, (from, to), expected);
     check("\"kind\":\"non-monotone\"", "\"kind\":\"hole\"", "line 1: log: unknown variant `hole`");
@@ -162,7 +162,7 @@ fn a_record_that_contradicts_itself_is_refused_with_the_place() {
 }
 
 #[test]
-fn what_signed_a_fate_is_called_what_the_file_calls_it() {
+fn custom_fault_names_are_preserved_on_import() {
     let run = include_str!("../../logs/run.json");
     let name = |nth: usize| format!("a fault that somebody gave a long name of its own, number {nth}");
     let mut pieces = run.split("\"fault\":\"latency\"");

@@ -177,7 +177,7 @@ fn copies_are_numbered_as_they_arrive_and_what_is_overheard_is_none(
 }
 
 #[test]
-fn names_and_words_that_shiviz_would_misread_are_written_so_that_it_does_not() {
+fn shiviz_export_escapes_problematic_names_and_labels() {
     let log = "[{\"host\":\"a b\",\"clock\":{\"a b\":1},\"event\":\"two\\nlines\"},{\"host\":\"a_b\",\"clock\":{\"a_b\":1}},\n\
                {\"host\":\"q\\\"{\\\\\",\"clock\":{\"q\\\"{\\\\\":1,\"a b\":1},\"event\":\"  \"}]";
     let trace = super::only(log).trace;
@@ -199,7 +199,7 @@ fn names_and_words_that_shiviz_would_misread_are_written_so_that_it_does_not() {
 }
 
 #[test]
-fn events_that_look_like_another_format_are_read_as_what_they_are() {
+fn shiviz_export_is_not_misdetected_as_another_format() {
     // Found by fuzzing: with names like these, most lines look like JSON objects.
     for text in
         ["{\"alice\":1}", "State 1: <Initial predicate>", "=== Execution #two ===", "Initialization Complete"]
@@ -219,7 +219,7 @@ fn events_that_look_like_another_format_are_read_as_what_they_are() {
 }
 
 #[test]
-fn an_exported_run_that_contradicts_itself_is_refused_with_the_place() {
+fn inconsistent_exported_run_is_rejected_with_its_location() {
     let (scene, engine) = ("crossed-letters", run("crossed-letters", &["reliable"]));
     let spec = RunSpec::new(scene, None, Settings::default(), Tape::default()).expect("a scene");
     let mut file = Vec::new();
