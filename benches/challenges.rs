@@ -1,6 +1,6 @@
-//! The time of a submission, for each solution in `tests/challenges`: on one thread, and on all cores.
+//! Measures how long each solution in `tests/challenges` takes to judge, on one thread and on all cores.
 //!
-//! Run `cargo bench --bench challenges` in this folder. The figures are in `docs/performance.md`.
+//! Run `cargo bench --bench challenges` in this folder. The results are in `docs/performance.md`.
 
 mod common {
     #[expect(dead_code, reason = "it compares nothing")]
@@ -14,7 +14,7 @@ use common::turns::{keep_memory, row, time};
 use lightcone::scenes::{RunSpec, sandbox};
 use lightcone_course::challenge::{Outcome, WORKLOADS, submit};
 
-/// How often each text is submitted. The fastest time counts.
+/// Number of times that each solution is submitted. The fastest time is reported.
 const ROUNDS: usize = 3;
 
 fn main() {

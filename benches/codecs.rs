@@ -1,5 +1,5 @@
-//! What it costs a processor to write a message down, to read it, and to hand it to the system and back: where
-//! the first values of the dials of `transport-cost` come from.
+//! Measures the CPU cost of serialising, deserialising, sending and receiving a message. The default dial
+//! values of the `transport-cost` fault are based on these results.
 //!
 //! Run `cargo bench --bench codecs` in this folder. See `docs/performance.md`.
 
@@ -10,7 +10,7 @@ use criterion::{BenchmarkId, Criterion, criterion_group, criterion_main};
 use lightcone::sim::Codec;
 use serde::{Deserialize, Serialize};
 
-/// A reading such as satellites send.
+/// A typical sensor reading from a satellite, used as the benchmark's payload.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 struct Reading {
     sensor: u32,
@@ -31,7 +31,7 @@ fn readings(count: u32) -> Vec<Reading> {
     (0..count).map(reading).collect()
 }
 
-/// A message of one reading tells what each message costs, one of a hundred what each byte does.
+/// Benchmarks each codec with 1 reading, for the cost per message, and with 100, for the cost per byte.
 fn codecs(c: &mut Criterion) {
     for codec in [Codec::Compact, Codec::Json] {
         let mut group = c.benchmark_group(codec.name());
@@ -56,7 +56,8 @@ fn codecs(c: &mut Criterion) {
     }
 }
 
-/// A datagram to oneself over the loopback interface: a system call and the network stack, there and back.
+/// Benchmarks sending and receiving a UDP datagram over loopback, to measure system call and network stack
+/// overhead.
 fn system(c: &mut Criterion) {
     let Ok(socket) = UdpSocket::bind("127.0.0.1:0") else { return };
     let Ok(()) = socket.local_addr().and_then(|address| socket.connect(address)) else { return };

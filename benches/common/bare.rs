@@ -1,14 +1,14 @@
-//! The bare loop: the least that could be done for the same workload, against which the simulator is held.
+//! A minimal event loop that runs the benchmark workloads, as a baseline for the simulator.
 //!
-//! A heap of (time, seq), a seeded generator, a log record of 24 bytes, a Lamport stamp, and vector clocks
-//! that messages carry and receivers merge, but that nobody stores.
+//! It has only a heap keyed by (time, sequence number), a seeded generator, 24-byte log records, Lamport
+//! timestamps, and vector clocks that are sent and merged but not logged.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 use super::workloads::{W1_NODES, W2_FANOUT, W2_LOSS_PPM, W2_NODES, W2_PERIOD, other, scramble};
 
-/// What is logged of an event.
+/// The log record of one event.
 #[derive(Clone, Copy)]
 #[repr(C)]
 pub struct Record {
@@ -36,7 +36,7 @@ enum Item {
     Timer { node: u32 },
 }
 
-/// A loop for `nodes` nodes.
+/// A minimal event loop, used as the performance baseline for the simulator.
 pub struct Bare {
     heap: BinaryHeap<Reverse<(u64, u64, u32)>>,
     items: Vec<Item>,
@@ -44,7 +44,7 @@ pub struct Bare {
     nodes: Vec<Node>,
     seq: u64,
     chance: u64,
-    /// What was logged.
+    /// The events logged so far.
     pub log: Vec<Record>,
 }
 
@@ -113,7 +113,7 @@ impl Bare {
     }
 }
 
-/// W1 until there were `deliveries`.
+/// Runs workload W1 (random forwarding) on the baseline loop until `deliveries` messages have been delivered.
 pub fn w1(deliveries: usize) -> Bare {
     let mut bare = Bare::new(W1_NODES);
     for me in 0..W1_NODES {
@@ -132,7 +132,7 @@ pub fn w1(deliveries: usize) -> Bare {
     bare
 }
 
-/// W2 until there were `deliveries`.
+/// Runs workload W2 (lossy gossip) on the baseline loop until `deliveries` messages have been delivered.
 pub fn w2(deliveries: usize) -> Bare {
     let mut bare = Bare::new(W2_NODES);
     for me in 0..W2_NODES {

@@ -1,15 +1,16 @@
-//! `sheets` and `manual-pictures`: pictures that Chromium takes of the built page.
+//! The `sheets` and `manual-pictures` commands, which take screenshots of the built page in Chromium.
 
 use crate::page::{self, Form};
 use crate::{Done, say, shell, site, tools};
 
-/// Where the page is built, unless `--page` names one.
+/// The folder in which the page is built for screenshots, unless `--page` names an existing build.
 const PAGE: &str = "target/dist-pictures";
 
-/// Runs a script of the browser tests' folder, which reads the options.
+/// Runs a screenshot `script` from `tests/browser` with the given options, building the page first if
+/// necessary.
 ///
 /// # Errors
-/// When a tool is missing and cannot be installed, or the build or the script fails.
+/// Fails if a required tool cannot be installed, or the build or the script fails.
 pub fn take(script: &str, options: &[&str]) -> Done {
     let browser = tools::browser::install()?;
     tools::node::install()?;

@@ -1,41 +1,41 @@
-//! What the commands tell the person who waits for them, and how long things took.
+//! Progress messages and timing.
 //!
-//! The one place of this crate that writes to the terminal and reads the machine's clock.
+//! This is the only module in the crate that writes to the terminal or reads the system clock.
 
 use std::io::Write;
 use std::sync::Mutex;
 
 static LATEST_STEP: Mutex<String> = Mutex::new(String::new());
 
-/// Writes a line to stdout. A closed pipe is no reason to stop the work.
+/// Writes a line to stdout, ignoring errors such as a closed pipe.
 pub fn line(text: &str) {
     write(&mut std::io::stdout().lock(), text);
 }
 
 fn write(out: &mut dyn Write, text: &str) {
-    // The harness does not capture these streams, so a unit test's made-up failure would read as a real one.
+    // The test harness does not capture these streams, so a unit test's simulated failure would look real.
     if !cfg!(test) {
         let _closed_pipe = writeln!(out, "{text}").and_then(|()| out.flush());
     }
 }
 
-/// Announces a step.
+/// Prints a progress heading and records it as the latest step.
 pub fn step(text: &str) {
     line(&format!("==> {text}"));
     text.clone_into(&mut LATEST_STEP.lock().expect("copying does not panic"));
 }
 
-/// The step that was announced last.
+/// Returns the most recently printed progress heading.
 pub fn latest_step() -> String {
     LATEST_STEP.lock().expect("copying does not panic").clone()
 }
 
-/// Says something that the person should know although the work goes on.
+/// Prints a non-fatal warning.
 pub fn warning(text: &str) {
     line(&format!("warning: {text}"));
 }
 
-/// Says on stderr why the command failed.
+/// Prints an error message to stderr.
 pub fn problem(text: &str) {
     write(&mut std::io::stderr().lock(), &format!("error: {text}"));
 }
@@ -46,13 +46,13 @@ pub fn problem(text: &str) {
 pub struct Stopwatch(std::time::Instant);
 
 impl Stopwatch {
-    /// Starts now.
+    /// Starts a stopwatch.
     #[expect(clippy::disallowed_types, reason = "see `Stopwatch`")]
     pub fn start() -> Self {
         Self(std::time::Instant::now())
     }
 
-    /// Whole seconds since the start.
+    /// Returns the elapsed time in whole seconds.
     pub fn seconds(&self) -> u64 {
         self.0.elapsed().as_secs()
     }

@@ -1,4 +1,4 @@
-//! Runs other programs, and finds the folders they run in.
+//! Helpers for running external commands and locating project folders.
 
 use std::env;
 use std::io::{BufRead as _, BufReader, Write as _};
@@ -7,27 +7,27 @@ use std::process::{Command, Stdio};
 
 use crate::{Done, say};
 
-/// The repository's root. Read at run time, so that a moved clone works.
+/// Returns the repository's root. It is determined at run time, so that a moved clone still works.
 pub fn root() -> PathBuf {
     let manifest = env::var_os("CARGO_MANIFEST_DIR")
         .map_or_else(|| PathBuf::from(env!("CARGO_MANIFEST_DIR")), PathBuf::from);
     manifest.parent().map_or(manifest.clone(), Path::to_path_buf)
 }
 
-/// Cargo's target folder.
+/// Returns Cargo's target folder.
 pub fn target_dir() -> PathBuf {
     let chosen = env::var_os("CARGO_TARGET_DIR").map_or_else(|| PathBuf::from("target"), PathBuf::from);
     root().join(chosen)
 }
 
-/// A new folder outside the checkout, which is removed when this is dropped.
+/// A temporary folder outside the checkout, deleted on drop.
 pub struct Scratch(pub PathBuf);
 
 impl Scratch {
-    /// Creates it.
+    /// Creates a temporary folder whose name includes `name` and the process ID.
     ///
     /// # Errors
-    /// When it cannot be created, or exists already.
+    /// Fails if the folder cannot be created or already exists.
     pub fn new(name: &str) -> Done<Self> {
         let folder = env::temp_dir().join(format!("lightcone-{name}-{}", std::process::id()));
         std::fs::create_dir(&folder).map_err(|why| format!("cannot create {}: {why}", folder.display()))?;
@@ -41,14 +41,14 @@ impl Drop for Scratch {
     }
 }
 
-/// A command that runs in the project's top folder and never waits for the keyboard.
+/// Creates a command that runs in the repository's root with no standard input.
 pub fn command(program: impl AsRef<std::ffi::OsStr>) -> Command {
     let mut command = Command::new(program);
     command.current_dir(root()).stdin(Stdio::null());
     command
 }
 
-/// The cargo that runs this program, so that child processes use the same toolchain.
+/// Creates a command for the Cargo that launched xtask, so that child processes use the same toolchain.
 pub fn cargo() -> Command {
     let mut command = command(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
     // `cargo run` sets these for xtask; they would be wrong for the crates that the child builds.
@@ -64,17 +64,17 @@ pub fn cargo() -> Command {
 /// Runs a command with its output on the terminal.
 ///
 /// # Errors
-/// When it cannot be started or does not succeed; the sentence names it.
+/// Fails if the command cannot be started or exits unsuccessfully. The message includes the command line.
 pub fn run(command: &mut Command) -> Done {
     let status = command.status().map_err(|why| format!("cannot start `{}`: {why}", line_of(command)))?;
     if status.success() { Ok(()) } else { Err(format!("`{}` failed ({status})", line_of(command))) }
 }
 
-/// Runs a command, hands each line of its output to `reader` while it also goes to the terminal, and
-/// returns whether it succeeded.
+/// Runs a command, echoing each line of its stdout and passing it to `reader`. Returns whether the command
+/// succeeded.
 ///
 /// # Errors
-/// When it cannot be started, or its output cannot be read.
+/// Fails if the command cannot be started or its output cannot be read.
 pub fn run_reading(command: &mut Command, mut reader: impl FnMut(&str)) -> Done<bool> {
     let line = line_of(command);
     let failed = |why| format!("cannot run `{line}`: {why}");
@@ -82,7 +82,7 @@ pub fn run_reading(command: &mut Command, mut reader: impl FnMut(&str)) -> Done<
     if let Some(output) = child.stdout.take() {
         let mut output = BufReader::new(output);
         let mut bytes = Vec::new();
-        // By bytes, since what a test prints need not be text.
+        // Read bytes, because a test's output may not be valid UTF-8.
         while output.read_until(b'\n', &mut bytes).map_err(failed)? > 0 {
             let text = String::from_utf8_lossy(&bytes);
             say::line(text.trim_end_matches(['\r', '\n']));
@@ -93,7 +93,7 @@ pub fn run_reading(command: &mut Command, mut reader: impl FnMut(&str)) -> Done<
     Ok(child.wait().map_err(failed)?.success())
 }
 
-/// Runs a command in silence and returns what it printed, or `None` if it is absent or failed.
+/// Runs a command quietly and returns its trimmed stdout, or `None` if the program is missing or fails.
 pub fn capture(command: &mut Command) -> Option<String> {
     let output = command.stderr(Stdio::null()).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
@@ -102,7 +102,7 @@ pub fn capture(command: &mut Command) -> Option<String> {
 /// Runs a command and returns its stdout. Its stderr goes to the terminal.
 ///
 /// # Errors
-/// As [`run`].
+/// Fails under the same conditions as [`run`].
 pub fn output(command: &mut Command) -> Done<String> {
     let line = line_of(command);
     let output =
@@ -114,16 +114,16 @@ pub fn output(command: &mut Command) -> Done<String> {
     }
 }
 
-/// Pipes a text through a command. Its stderr goes to the terminal.
+/// Pipes `text` through a command and returns its stdout. Its stderr goes to the terminal.
 ///
 /// # Errors
-/// As [`run`], and when it writes no text.
+/// Fails like [`run`], or if the output is not UTF-8.
 pub fn filter(command: &mut Command, text: &str) -> Done<String> {
     let line = line_of(command);
     let failed = |why: std::io::Error| format!("cannot run `{line}`: {why}");
     let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().map_err(failed)?;
     let mut input = child.stdin.take();
-    // In a thread, since a full pipe would block both sides.
+    // Write from another thread, because a full pipe would cause a deadlock.
     let (written, output) = std::thread::scope(|scope| {
         let writer =
             scope.spawn(move || input.as_mut().map_or(Ok(()), |input| input.write_all(text.as_bytes())));
@@ -139,7 +139,7 @@ pub fn filter(command: &mut Command, text: &str) -> Done<String> {
     }
 }
 
-/// A command as a person would type it.
+/// Formats a command and its arguments for display.
 pub fn line_of(command: &Command) -> String {
     std::iter::once(command.get_program())
         .chain(command.get_args())
@@ -148,13 +148,13 @@ pub fn line_of(command: &Command) -> String {
         .join(" ")
 }
 
-/// The first program of this name on the search path.
+/// Finds the first executable called `name` on `PATH`.
 pub fn find(name: &str) -> Option<PathBuf> {
     let file = format!("{name}{}", env::consts::EXE_SUFFIX);
     env::split_paths(&env::var_os("PATH")?).map(|folder| folder.join(&file)).find(|path| path.is_file())
 }
 
-/// The search path with `folders` put in front.
+/// Returns the value of `PATH` with `folders` prepended.
 pub fn path_with(folders: &[PathBuf]) -> Done<std::ffi::OsString> {
     let old = env::var_os("PATH").unwrap_or_default();
     let all = folders.iter().cloned().chain(env::split_paths(&old));

@@ -1,4 +1,4 @@
-//! `serve` and `build`: the page for the one who works on it, and for a web server.
+//! The `serve` command for development, and the `build` command for deployment.
 
 mod served;
 
@@ -14,28 +14,30 @@ use crate::page::{self, Form};
 use crate::{Done, say, shell, tools};
 use served::{Served, State};
 
-/// Where the release page is made.
+/// Output folder of the release build.
 pub const DIST: &str = "target/dist";
 
-/// Where the page is made that `serve` shows: a test of the release page may run at the same time.
+/// Output folder for `serve`. It is separate from the release folder, which tests may be using at the same
+/// time.
 const SERVED: &str = "target/dist-dev";
 
-/// What the page is made of.
+/// The files and folders that `serve` watches for changes.
 const SOURCES: [&str; 5] = ["src", "www", "docs", "Cargo.toml", "Cargo.lock"];
 
-/// A teacher's folder among the sources, which no build reads.
+/// The folder for a teacher's custom course. No build reads it, so it is not watched.
 const OWN_COURSE: &str = "www/my-course";
 
-/// How often the sources are looked at.
+/// The interval at which `serve` polls the sources for changes.
 const BEAT: Duration = Duration::from_millis(500);
 
-/// How long the server outlives a failed first build, so that an open tab shows the error.
+/// How long the server keeps running after a failed first build, so that an open tab can show the error.
 const AFTER_FAILURE: Duration = Duration::from_secs(2);
 
-/// Serves the page on this machine, and makes it again whenever a source changes.
+/// Serves the page locally and rebuilds it whenever a source file changes.
 ///
 /// # Errors
-/// When an option makes no sense, the port is taken, a tool is missing and cannot be installed, or the first page cannot be made.
+/// Fails if an option is invalid, the port is in use, a required tool cannot be installed, or the first build
+/// fails.
 pub fn serve(options: &[&str]) -> Done {
     let (mut port, mut form, mut is_opened) = (8080, Form::Development, someone_is_watching());
     let mut rest = options.iter();
@@ -91,18 +93,18 @@ pub fn serve(options: &[&str]) -> Done {
     }
 }
 
-/// Makes the release page in `target/dist`.
+/// Builds the release page in `target/dist`.
 ///
 /// # Errors
-/// When a tool is missing and cannot be installed, or the page cannot be made.
+/// Fails if a required tool cannot be installed or the build fails.
 pub fn build(form: Form) -> Done {
     build_for(None, form)
 }
 
-/// The command `build`.
+/// Runs `cargo xtask build` with the given options.
 ///
 /// # Errors
-/// As [`build`], and when an option makes no sense.
+/// Fails like [`build`], or if an option is invalid.
 pub fn build_with(options: &[&str]) -> Done {
     match options {
         [] => build(Form::Release),
@@ -111,10 +113,10 @@ pub fn build_with(options: &[&str]) -> Done {
     }
 }
 
-/// Reads the word behind `--base-url`.
+/// Parses the value of `--base-url`.
 ///
 /// # Errors
-/// When it is missing or no address of a site.
+/// Fails if the value is missing or is not a valid site URL.
 pub fn base_url(given: Option<&&str>) -> Done<BaseUrl> {
     given.ok_or("write an address behind `--base-url`")?.parse().map_err(|why| format!("--base-url: {why}"))
 }
@@ -128,29 +130,30 @@ fn build_for(base: Option<&BaseUrl>, form: Form) -> Done {
     Ok(())
 }
 
-/// Installs what a page of this form needs.
+/// Installs the tools needed for the given build mode.
 ///
 /// # Errors
-/// When the WebAssembly target is missing and cannot be added.
+/// Fails if the WebAssembly target is missing and cannot be added.
 pub fn prepare(form: Form) -> Done {
     tools::rust::wasm_target()?;
     if form != Form::Development
         && let Err(why) = tools::node::install()
     {
-        // The page works without the optimiser, it is only larger.
+        // Without the optimiser the page is larger, but still works.
         say::warning(&format!("no optimiser: {why}"));
     }
     Ok(())
 }
 
-/// Whether a browser window would be seen: a person typed the command, on a machine with a screen.
+/// Returns whether to open a browser automatically: the command runs in a terminal, outside CI, on a machine
+/// with a display.
 fn someone_is_watching() -> bool {
     let screen = cfg!(any(windows, target_os = "macos"))
         || ["DISPLAY", "WAYLAND_DISPLAY"].iter().any(|name| env::var_os(name).is_some());
     screen && std::io::stdout().is_terminal() && env::var_os("CI").is_none()
 }
 
-/// All source files, each with when it was changed.
+/// Returns a snapshot of all source paths and their modification times, for detecting changes.
 fn stamps() -> impl PartialEq {
     let mut found = Vec::new();
     let mut left: Vec<PathBuf> = SOURCES.iter().map(|name| shell::root().join(name)).collect();

@@ -1,7 +1,7 @@
-//! The tools that the commands need: finding them, and installing those that are missing.
+//! Finds the external tools that the commands need, and installs any that are missing.
 //!
-//! A tool is looked for before it is installed, its version is checked where the version matters, and
-//! what a person has installed for other projects is never replaced.
+//! Versions are checked where they matter. A tool that the user has installed for other projects is never
+//! replaced.
 
 pub mod actionlint;
 pub mod browser;

@@ -1,7 +1,8 @@
-//! The pages below `learn/`: one for each built-in lesson, challenge, kind of problem and main puzzle, with a PNG for link
-//! previews, and their list.
+//! Generates the static pages under `learn/`: one for each built-in lesson, challenge, problem type and main
+//! puzzle, with a PNG for link previews, and an index.
 //!
-//! `learn/main.mjs` makes them in Node. It runs the page's own modules, so nothing is compiled for it.
+//! `learn/main.mjs` generates them in Node by running the site's own WebAssembly modules, so nothing extra is
+//! compiled.
 
 use std::path::Path;
 
@@ -14,13 +15,15 @@ use crate::shell::Scratch;
 use crate::tools::node;
 use crate::{Done, say, shell};
 
-/// How the names begin of what `src/web/session/exports/learn.rs` exports for this step alone.
+/// Name prefix of the functions that `src/web/session/exports/learn.rs` exports only for generating the
+/// static pages.
 pub const EXPORTS: &str = "learn_";
 
-/// The files of the folder, from a site whose main module has the [`EXPORTS`]. Without Node the build warns, and there are none.
+/// Generates the `learn/` pages from a site whose main module still has the [`EXPORTS`]. Without Node, prints
+/// a warning and returns no files.
 ///
 /// # Errors
-/// When an optimised page would lack them, or a lesson has a mistake.
+/// Fails if the tools are missing and `form` requires them, or if a lesson contains an error.
 pub fn pages(site: &Files, form: Form) -> Done<Files> {
     pages_by("node", site, form, say::warning)
 }
@@ -41,10 +44,10 @@ fn pages_by(node: &str, site: &Files, form: Form, warn: impl FnOnce(&str)) -> Do
     Files::read(&to)
 }
 
-/// Adds the pages to a built development page, to try a change without a release build.
+/// Adds the `learn/` pages to a development build, so that they can be tested without a release build.
 ///
 /// # Errors
-/// As [`pages`], and when the folder holds no such page.
+/// Fails like [`pages`], or if `folder` does not contain a development build.
 pub fn add_to(folder: &Path) -> Done {
     let mut site = Files::read(folder)?;
     let mut kit = Kit::read(&site)?;
@@ -57,10 +60,10 @@ pub fn add_to(folder: &Path) -> Done {
     site.write(folder)
 }
 
-/// wasm-bindgen's script without the functions that call the [`EXPORTS`].
+/// Removes the wrapper functions for the [`EXPORTS`] from wasm-bindgen's JavaScript glue.
 pub fn without_exports(script: &str) -> String {
     let (start, mut depth) = (format!("export function {EXPORTS}"), 0);
-    // The script is not indented, so only the braces tell where a function ends.
+    // The script is not indented, so count braces to find the end of a function.
     let is_kept = |line: &&str| {
         let is_cut = depth > 0 || line.starts_with(&start);
         if is_cut {

@@ -1,4 +1,5 @@
-//! What each screen loads: the manifest of `www/loader.js`, and the lists that the limits on weight count.
+//! Lists the files that each screen loads, for the manifest of `www/loader.js` and for the download size
+//! limits.
 
 use std::collections::BTreeMap;
 
@@ -10,15 +11,16 @@ use super::split::{SESSION, is_needed_by};
 use super::texts;
 use crate::Done;
 
-/// The split points of `src/web/kit/split.rs`.
+/// Names of the code splitting points defined in `src/web/kit/split.rs`.
 const POINTS: [&str; 4] = ["play", "draw", "step", SESSION];
 
-/// The chunks that a split point needs. A development page has none.
+/// Returns the WebAssembly chunk files that a split point needs. A development build has none.
 pub fn chunks(files: &Files, point: &str) -> Vec<String> {
     files.0.keys().filter(|name| is_needed_by(point, name)).cloned().collect()
 }
 
-/// The texts that an address needs, by its first part. A teacher's lesson may have a screen's name, so the page looks for one.
+/// Returns the lesson files fetched for a route whose first segment is `name`. A teacher's lesson may share a
+/// screen's name, so the page also requests that file.
 fn texts(files: &Files, name: &str) -> Vec<String> {
     let is_needed = |file: &&String| {
         file.starts_with(&format!("lessons/{name}.md"))
@@ -27,10 +29,10 @@ fn texts(files: &Files, name: &str) -> Vec<String> {
     files.0.keys().filter(is_needed).cloned().collect()
 }
 
-/// The script that stands in the page: `www/loader.js` with its manifest, and `www/start.js`.
+/// Builds the page's inline start-up script from `www/loader.js`, its manifest, and `www/start.js`.
 ///
 /// # Errors
-/// When a source cannot be read.
+/// Fails if a source file cannot be read.
 pub fn script(files: &Files, main: &Program, judge: &Program) -> Done<String> {
     let modules = files.0.iter().filter(|(name, _)| {
         [&main.wasm, &judge.wasm].contains(name) || POINTS.iter().any(|point| is_needed_by(point, name))
@@ -48,7 +50,8 @@ pub fn script(files: &Files, main: &Program, judge: &Program) -> Done<String> {
     Ok(loader + &texts::source("start.js")?.replace("$SCRIPT", &main.script))
 }
 
-/// The files that an address of `weight.rs` loads before its first click works, beside those that every visitor loads.
+/// Returns the files that the route `address` loads before it becomes interactive, excluding those that every
+/// route loads.
 pub fn files_of(files: &Files, address: &str, judge: &Program) -> Vec<String> {
     let name = address.trim_start_matches('#');
     let point = POINTS.into_iter().find(|point| *point == name).unwrap_or(SESSION);

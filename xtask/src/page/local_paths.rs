@@ -1,4 +1,4 @@
-//! Keeps the paths of the builder's machine out of a release. The compiler puts them into panic messages.
+//! Keeps the build machine's paths out of a release. The compiler embeds them in panic messages.
 
 use std::env;
 use std::path::{Path, PathBuf};
@@ -10,14 +10,14 @@ use crate::{Done, shell, tools};
 /// Separates the flags in `CARGO_ENCODED_RUSTFLAGS`.
 const SEPARATOR: &str = "\x1f";
 
-/// The builder's folders, each with the name that replaces it.
+/// Folders on the build machine, each with the neutral name that replaces it in a release.
 pub struct LocalPaths(Vec<(PathBuf, &'static str)>);
 
 impl LocalPaths {
-    /// The folders of this machine.
+    /// Collects this machine's home, Cargo, toolchain, repository and target folders.
     ///
     /// # Errors
-    /// When `rustc` does not run.
+    /// Fails if `rustc` cannot be run.
     pub fn find() -> Done<Self> {
         Ok(Self::new(vec![
             (env::home_dir().unwrap_or_default(), "~"),
@@ -36,13 +36,16 @@ impl LocalPaths {
         Self(folders)
     }
 
-    /// Adds `--remap-path-prefix` and `flags` to a cargo command for the targets of a `cfg`, after the user's own flags.
+    /// Makes a Cargo command pass `--remap-path-prefix` and `flags` to rustc for targets that match `cfg`,
+    /// after the user's own flags.
     pub fn remap(&self, cargo: &mut Command, cfg: &str, flags: &[&str]) {
         let [encoded, plain] = ["CARGO_ENCODED_RUSTFLAGS", "RUSTFLAGS"].map(|name| env::var(name).ok());
         self.remap_after(cargo, cfg, flags, encoded, plain);
     }
 
-    /// Cargo reads only the first of the two variables that is set, and its configuration only without both.
+    /// Appends the path remapping flags to whichever source of rustc flags is in effect. Cargo uses
+    /// `CARGO_ENCODED_RUSTFLAGS` (`encoded`) if set, otherwise `RUSTFLAGS` (`plain`), and otherwise its
+    /// configuration.
     fn remap_after(
         &self,
         cargo: &mut Command,
@@ -64,10 +67,10 @@ impl LocalPaths {
         }
     }
 
-    /// Searches all files for the folders.
+    /// Checks that none of `files` contains a path from the build machine.
     ///
     /// # Errors
-    /// Names the first file that holds one, and the path.
+    /// Reports the first offending file and the path found.
     pub fn check(&self, files: &Files) -> Done {
         let patterns: Vec<String> = self.0.iter().flat_map(|(folder, _)| patterns(folder)).collect();
         for (name, content) in &files.0 {
@@ -83,8 +86,10 @@ impl LocalPaths {
     }
 }
 
-/// The strings that reveal a folder. A top-level folder such as `/app` also occurs inside relative paths
-/// (`src/app/model.rs`), so it counts only together with one of its subfolders.
+/// Returns the strings whose presence shows that the path `folder` has leaked.
+///
+/// A top-level folder such as `/app` also occurs inside relative paths (`src/app/model.rs`), so it is matched
+/// only together with one of its subfolders.
 fn patterns(folder: &Path) -> Vec<String> {
     if folder.parent().and_then(Path::parent).is_some() {
         return vec![folder.display().to_string()];

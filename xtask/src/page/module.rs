@@ -1,4 +1,5 @@
-//! Compiles the page's programs to WebAssembly, and generates their loader scripts with wasm-bindgen's library.
+//! Compiles the page and its workers to WebAssembly, and generates their JavaScript glue with wasm-bindgen's
+//! library.
 
 use std::path::{Path, PathBuf};
 
@@ -9,55 +10,62 @@ use super::local_paths::LocalPaths;
 use crate::tools::rust::WASM;
 use crate::{Done, say, shell};
 
-/// A program as wasm-bindgen made it.
+/// The output of wasm-bindgen for one binary.
 pub struct Module {
     /// The binary's name in `Cargo.toml`.
     pub name: &'static str,
-    /// The module.
+    /// The bytes of the WebAssembly module.
     pub wasm: Vec<u8>,
-    /// The script that loads it.
+    /// The JavaScript glue that loads the module.
     pub script: String,
-    /// The types of what it exports.
+    /// TypeScript declarations for the module's exports.
     pub types: String,
-    /// The module and the script before the optimiser, which removes [`super::learn::EXPORTS`].
+    /// The module and its script as they were before optimisation, which removes [`super::learn::EXPORTS`].
+    /// `None` if the optimiser has not run.
     pub unoptimised: Option<(Vec<u8>, String)>,
 }
 
-/// The names of a program's files in the page.
+/// The file names of one WebAssembly binary in the built site.
 pub struct Program {
-    /// The script.
+    /// File name of the JavaScript glue.
     pub script: String,
-    /// The module that the script loads.
+    /// File name of the WebAssembly module.
     pub wasm: String,
 }
 
-/// The packages of the page's programs. A build selects both, so that cargo resolves one feature set.
+/// Cargo arguments that select the packages of the page and its workers. Building both together resolves a
+/// single feature set.
 pub const PACKAGES: [&str; 4] = ["--package", "lightcone", "--package", "lightcone-workers"];
 
-/// The page's programs: the page itself, the log reader, the judge of learners' code, and the packer of courses.
+/// Names of the WebAssembly binaries: the page itself, and the workers that parse logs, check learners' code
+/// and package courses.
 pub const PROGRAMS: [&str; 4] = ["lightcone", "reader", "judge", "packer"];
 
-/// With this variable set, the development page is compiled in the profile of the tests, with [`SHARED_BUILD`].
+/// Environment variable that makes the development page compile in the test profile, with [`SHARED_BUILD`].
 pub const AS_TESTS: &str = "LIGHTCONE_PAGE_AS_TESTS";
 
-/// The variables of the one WebAssembly build that Clippy, the tests and trunk's check share in the small size.
+/// Environment for the single WebAssembly build that Clippy, the tests and the trunk check share when run
+/// without `--all`.
 pub const SHARED_BUILD: [(&str, &str); 2] = [
-    // The profile's level is chosen for the native tests. These run for seconds, and would compile for minutes more.
+    // The profile's optimisation level suits the native tests. The WebAssembly tests run for seconds, and
+    // optimising them would take minutes.
     ("CARGO_PROFILE_TEST_OPT_LEVEL", "0"),
-    // Clippy compiles the packages, so that it need not analyse them in a build of its own.
+    // Compile through Clippy, so that linting needs no separate build.
     ("RUSTC_WORKSPACE_WRAPPER", "clippy-driver"),
 ];
 
 /// The development page's profile in `Cargo.toml`.
 pub const DEVELOPMENT: &str = "page-dev";
 
-/// Throws a worker's failure again outside the promise, so that the page gets the `error` event.
+/// A JavaScript callback that rethrows a worker's error outside its promise, so that the page receives an
+/// `error` event.
 const RETHROW: &str = "(why) => setTimeout(() => { throw why; })";
 
-/// Compiles the page's programs. With `is_for_splitter` the main one runs only once it is split.
+/// Compiles the page and its workers to WebAssembly. With `is_for_splitter`, the main binary must be split
+/// before it can run.
 ///
 /// # Errors
-/// When they do not compile.
+/// Fails if compilation fails.
 pub fn build(form: Form, is_for_splitter: bool) -> Done {
     say::step("Compiling the page and its workers to WebAssembly");
     let mut cargo = shell::cargo();
@@ -80,12 +88,12 @@ pub fn build(form: Form, is_for_splitter: bool) -> Done {
     shell::run(&mut cargo)
 }
 
-/// Where the compiler puts a program.
+/// Returns the path of the compiled `.wasm` file for the binary `name`.
 pub fn path(name: &str, form: Form) -> PathBuf {
     shell::target_dir().join(WASM).join(profile(form).1).join(format!("{name}.wasm"))
 }
 
-/// The cargo profile, and the folder of its results.
+/// Returns the Cargo profile for a build mode, and the name of its output folder.
 fn profile(form: Form) -> (&'static str, &'static str) {
     match form {
         Form::Development if std::env::var_os(AS_TESTS).is_some() => ("test", "debug"),
@@ -95,11 +103,11 @@ fn profile(form: Form) -> (&'static str, &'static str) {
 }
 
 impl Module {
-    /// Runs wasm-bindgen on a compiled program. `is_bare` drops the function names, which only the optimiser needs.
-    /// `has_chunks` keeps the exports that those import.
+    /// Runs wasm-bindgen on a compiled binary. `is_bare` strips function names, which only the optimiser
+    /// needs. `has_chunks` keeps the exports that split chunks import.
     ///
     /// # Errors
-    /// When wasm-bindgen refuses it.
+    /// Fails if wasm-bindgen rejects the module.
     pub fn of(name: &'static str, path: &Path, is_bare: bool, has_chunks: bool) -> Done<Self> {
         let refused = |why| format!("wasm-bindgen refuses {}: {why:#}", path.display());
         let mut bindgen = Bindgen::new();
@@ -113,7 +121,8 @@ impl Module {
     }
 }
 
-/// The types with the `start` of `lightcone.js` in place of wasm-bindgen's initialisers.
+/// In the TypeScript declarations, replaces wasm-bindgen's initialisers with the `start` function of
+/// `lightcone.js`.
 fn types_of_class(types: &str) -> String {
     let class = types.split("\nexport type InitInput").next().unwrap_or_default();
     format!(
@@ -123,7 +132,8 @@ fn types_of_class(types: &str) -> String {
 }
 
 impl Program {
-    /// What a course page's own script imports. `chunks` are the files of the session's chunks.
+    /// Generates `lightcone.js`, the entry point of the JavaScript API. `chunks` lists the WebAssembly chunk
+    /// files that the API needs.
     pub fn entry(&self, chunks: &[String]) -> String {
         let Self { script, wasm } = self;
         let read = |file: &String| format!("read(new URL(\"{file}\", import.meta.url))");
@@ -140,7 +150,8 @@ impl Program {
         )
     }
 
-    /// Starts the program in a worker. One that has a name receives the compiled module from the page.
+    /// Generates a script that starts this binary in a web worker. A named worker receives the compiled
+    /// module from the page instead of fetching it.
     pub fn worker(&self) -> String {
         let Self { script, wasm } = self;
         format!(
@@ -151,7 +162,8 @@ impl Program {
         )
     }
 
-    /// Starts the program in a worker that receives the compiled module and the session's chunks from the page.
+    /// Generates a worker script that receives the page's compiled main module and session chunks, and starts
+    /// them.
     pub fn crew(&self) -> String {
         let Self { script, .. } = self;
         format!(

@@ -1,4 +1,4 @@
-//! Keeps what wasm-bindgen made of each program, so that an edit of a lesson or a style sheet does not wait for it again.
+//! Caches wasm-bindgen's output, so that editing a lesson or a style sheet does not rerun it.
 
 use std::fs;
 use std::path::Path;
@@ -6,10 +6,11 @@ use std::path::Path;
 use super::module::Module;
 use crate::Done;
 
-/// The module of the compiled program at `path`: the kept one if the program is unchanged, or else that of `make`.
+/// Returns the cached wasm-bindgen output for the binary at `path`, or calls `make` if the binary has
+/// changed.
 ///
 /// # Errors
-/// As `make`. A cache that cannot be read or written only costs time.
+/// Returns any error from `make`. Failures to read or write the cache are ignored.
 pub fn module(name: &'static str, path: &Path, make: impl FnOnce() -> Done<Module>) -> Done<Module> {
     let Ok(stamp) = fs::metadata(path).and_then(|it| Ok(format!("{} {:?}", it.len(), it.modified()?))) else {
         return make();
@@ -20,7 +21,7 @@ pub fn module(name: &'static str, path: &Path, make: impl FnOnce() -> Done<Modul
     }
     let module = make()?;
     let head = serde_json::json!([stamp, module.script, module.types]).to_string();
-    // Renamed when whole, since `serve` and trunk may run at the same time.
+    // Write and then rename, because `serve` and trunk may run at the same time.
     let partial = path.with_extension(format!("bindgen-{}", std::process::id()));
     let written = fs::write(&partial, [head.as_bytes(), b"\n", &module.wasm].concat());
     if written.and_then(|()| fs::rename(&partial, cache)).is_err() {
@@ -29,7 +30,8 @@ pub fn module(name: &'static str, path: &Path, make: impl FnOnce() -> Done<Modul
     Ok(module)
 }
 
-/// Reads a line of JSON and the module behind it.
+/// Parses a cache file: a JSON header line followed by the module's bytes. Returns `None` if it is malformed
+/// or does not match `stamp`.
 fn read(name: &'static str, stamp: &str, kept: &[u8]) -> Option<Module> {
     let end = kept.iter().position(|byte| *byte == b'\n')?;
     let [of, script, types]: [String; 3] = serde_json::from_slice(&kept[..end]).ok()?;

@@ -6,24 +6,25 @@ use std::process::Command;
 
 use crate::{Done, shell, tools::node};
 
-/// The oldest wasm-opt that was tried on this project's output. Some before it (108 in Debian 12) make
-/// modules that build without complaint and fail in the browser.
+/// The oldest wasm-opt version tested with this project. Some older ones, such as 108 in Debian 12, silently
+/// produce modules that fail in the browser.
 const MIN_WASM_OPT: u32 = 132;
 
-/// binaryen's wasm-opt.
+/// An installed copy of Binaryen's `wasm-opt`.
 pub struct Optimiser(Program);
 
-/// esbuild.
+/// An installed copy of esbuild, used to minify JavaScript and CSS.
 pub struct Minifier(Program);
 
-/// A program of the npm packages (a script that Node runs), or one on the search path.
+/// An external tool: a Node script from an npm package, or a native executable on `PATH`.
 enum Program {
     Script(PathBuf),
     Native(PathBuf),
 }
 
 impl Optimiser {
-    /// The one whose version is nearest to the tested one. Of two equal ones the native, which is three times as fast as npm's.
+    /// Finds the supported `wasm-opt` whose version is closest to the tested one. On a tie, prefers the
+    /// native build, which is three times as fast as npm's.
     pub fn find() -> Option<Self> {
         [
             shell::find("wasm-opt").map(Program::Native),
@@ -37,10 +38,10 @@ impl Optimiser {
         .map(|(_, program)| Self(program))
     }
 
-    /// A program's module made smaller, or quicker where that counts.
+    /// Runs `wasm-opt` on a module, optimising workers for speed and everything else for size.
     ///
     /// # Errors
-    /// When it fails on the module.
+    /// Fails if `wasm-opt` fails.
     pub fn optimise(&self, name: &str, module: &[u8]) -> Done<Vec<u8>> {
         let path = shell::target_dir().join(format!("optimising-{name}.wasm"));
         let failed = |why| format!("cannot use {}: {why}", path.display());
@@ -48,18 +49,19 @@ impl Optimiser {
         let is_worker = matches!(name, "reader" | "judge" | "packer");
         let level: &[&str] = match is_worker {
             true => &["-O2"],
-            // Similar functions are left to gzip, which does better.
+            // Do not merge similar functions: gzip deduplicates them better.
             false => &["-Oz", "--skip-pass=merge-similar-functions"],
         };
-        // Functions with similar names have similar code: sorted by name they are a sixteenth smaller after gzip.
-        // No `--enable-…`: the module's own feature section says what it uses, and naming a few
-        // features has switched off others in some versions.
+        // Functions with similar names have similar code, so sorting by name saves a sixteenth after gzip.
+        // Pass no `--enable-…` flags: the module declares its own features, and in some versions enabling a
+        // few disables the others.
         shell::run(
             self.0
                 .command()
                 .arg(format!("--remove-exports={}*", super::learn::EXPORTS))
                 .args(level)
-                // A function that is called once stays one: it compresses better, and a browser compiles it for speed sooner.
+                // Do not inline functions with a single caller. Separate functions compress better, and
+                // browsers optimise them sooner.
                 .arg("--one-caller-inline-max-function-size=0")
                 .args(["--reorder-functions-by-name", "--strip-debug", "--strip-producers"])
                 .arg(&path)
@@ -73,16 +75,16 @@ impl Optimiser {
 }
 
 impl Minifier {
-    /// The one of the npm packages.
+    /// Finds esbuild among the installed npm packages.
     pub fn find() -> Option<Self> {
         let program = Program::Script(node::script("esbuild/bin/esbuild")?);
         shell::capture(program.command().arg("--version")).map(|_| Self(program))
     }
 
-    /// A script or style sheet made smaller. Its name tells which of them it is.
+    /// Minifies a script or style sheet. The extension of `name` selects the language.
     ///
     /// # Errors
-    /// When it fails on the text.
+    /// Fails if esbuild rejects the input.
     pub fn minify(&self, name: &str, text: &str) -> Done<String> {
         let loader = format!("--loader={}", name.rsplit('.').next().unwrap_or_default());
         shell::filter(
@@ -105,7 +107,7 @@ impl Program {
     }
 }
 
-/// The 132 of `wasm-opt version 132 (version_132)`.
+/// Parses the version number from output such as `wasm-opt version 132 (version_132)`.
 fn version(said: &str) -> Option<u32> {
     said.split_whitespace().find_map(|word| word.parse().ok())
 }

@@ -1,13 +1,13 @@
-//! The text of the sandbox's *What can I write?*, cut from the manual so that the two cannot differ.
+//! Extracts the sandbox's *What can I write?* reference from the manual, so that the two cannot diverge.
 
 use std::fs;
 
 use crate::{Done, shell};
 
-/// Its place in the built page.
+/// Path of the sandbox reference in the built site.
 pub const REFERENCE: &str = "reference.md";
 
-/// The manual's files and headings, in the order of the text.
+/// The manual sections that make up the sandbox reference, in order, as (file, heading).
 const SECTIONS: [(&str, &str); 4] = [
     ("docs/sandbox.md", "## What you write"),
     ("docs/sandbox.md", "## The header"),
@@ -15,10 +15,10 @@ const SECTIONS: [(&str, &str); 4] = [
     ("docs/exercises.md", "## The Rust subset"),
 ];
 
-/// The text.
+/// Assembles the sandbox reference as Markdown.
 ///
 /// # Errors
-/// When a file of the manual cannot be read, or lacks its section.
+/// Fails if a manual page cannot be read or lacks its section.
 pub fn reference() -> Done<String> {
     let mut all = String::new();
     for (path, heading) in SECTIONS {
@@ -33,14 +33,14 @@ pub fn reference() -> Done<String> {
     Ok(without_links(&all))
 }
 
-/// A heading with all up to the next of its level.
+/// Extracts the Markdown section from `heading` up to the next level-2 heading.
 fn section(manual: &str, heading: &str) -> Option<String> {
     let mut lines = manual.lines().skip_while(|line| *line != heading);
     let first = format!("\n{}\n", lines.next()?);
     Some(lines.take_while(|line| !line.starts_with("## ")).fold(first, |text, line| text + line + "\n"))
 }
 
-/// Links become their words, since the page does not have the rest of the manual.
+/// Replaces Markdown links with their text, because the excerpt does not include their targets.
 fn without_links(markdown: &str) -> String {
     let (mut plain, mut opened, mut is_code) = (String::new(), None, false);
     let mut letters = markdown.chars().peekable();
@@ -78,7 +78,7 @@ mod tests {
         assert_eq!(without_links(text), "a `#[test]`, `f[0](x)` and [1] d");
     }
 
-    /// The editor completes `net.` from this table.
+    /// The editor's autocompletion for `net.` uses the manual's table, so that table must match the source.
     #[test]
     fn the_table_of_net_and_its_source_name_the_same_members() {
         let reference = reference().unwrap();

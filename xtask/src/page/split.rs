@@ -1,4 +1,5 @@
-//! Cuts the release page's module into a main module and chunks: see `src/web/kit/split.rs`.
+//! Splits the release page's WebAssembly into a main module and lazily loaded chunks. See
+//! `src/web/kit/split.rs`.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -9,39 +10,40 @@ use super::module::Module;
 use crate::shell::Scratch;
 use crate::{Done, say, shell};
 
-/// The split point whose chunks hold the script class.
+/// The split point whose chunks contain the JavaScript API.
 pub const SESSION: &str = "session";
 
-/// How the chunks' names begin. The split points that need a chunk follow, and its hash.
+/// Prefix of chunk file names. It is followed by the split points that need the chunk, and a content hash.
 const STEM: &str = "chunk";
 
-/// What the splitter has the main module import its loaders from.
+/// The quoted module specifier from which the splitter's output imports its chunk loaders.
 const LOADERS: &str = "\"./__wasm_split.js\"";
 
-/// Code that the same split points need.
+/// A lazily loaded WebAssembly module with the code shared by one set of split points.
 pub struct Chunk {
-    /// Those points, in alphabetical order.
+    /// The split points that need this chunk, in alphabetical order.
     pub points: Vec<String>,
-    /// The module.
+    /// The chunk's WebAssembly bytes.
     pub wasm: Vec<u8>,
 }
 
 impl Chunk {
-    /// Its name without hash and extension.
+    /// Returns the chunk's file name without its hash and extension.
     pub fn stem(&self) -> String {
         format!("{STEM}-{}", self.points.join("-"))
     }
 }
 
-/// Whether a file of the site is a chunk that a split point needs.
+/// Returns whether `file` is a WebAssembly chunk that the split point `point` needs.
 pub fn is_needed_by(point: &str, file: &str) -> bool {
     file.starts_with(STEM) && file.ends_with(".wasm") && file.split('-').any(|word| word == point)
 }
 
-/// The result of `split`, or `None` if the page is to be one module. A newer compiler can break the splitter or its macros.
+/// Calls `split` for a release build. Returns `None` if the page should be a single module instead: in
+/// development, or after a failure, since a newer compiler can break the splitter or its macros.
 ///
 /// # Errors
-/// As `split`, but only for the checks.
+/// Returns the error from `split` only for `Form::Checked`. Other builds warn instead.
 pub fn attempt<T>(form: Form, warn: impl FnOnce(&str), split: impl FnOnce() -> Done<T>) -> Done<Option<T>> {
     match (form != Form::Development).then(split).transpose() {
         Err(why) if form != Form::Checked => {
@@ -56,10 +58,10 @@ pub fn attempt<T>(form: Form, warn: impl FnOnce(&str), split: impl FnOnce() -> D
     }
 }
 
-/// The main module and the chunks of the program at `path`. The splitter is compiled at first use.
+/// Splits the WebAssembly binary at `path` into a main module and chunks. Compiles the splitter on first use.
 ///
 /// # Errors
-/// When the splitter or wasm-bindgen refuses it.
+/// Fails if the splitter or wasm-bindgen rejects the binary.
 pub fn split(name: &'static str, path: &Path, is_bare: bool) -> Done<(Module, Vec<Chunk>)> {
     say::step("Splitting the page's module");
     let folder = Scratch::new("split")?;
@@ -77,8 +79,10 @@ pub fn split(name: &'static str, path: &Path, is_bare: bool) -> Done<(Module, Ve
     Ok((Module::of(name, &folder.0.join("main.wasm"), is_bare, true)?, chunks.collect::<Done<_>>()?))
 }
 
-/// wasm-bindgen's script behind `www/linker.js`, whose loaders replace the splitter's. Those import the script by its name,
-/// which *Try again* changes, and their chunks have no hashes.
+/// Prepends `www/linker.js` to wasm-bindgen's script, and uses its chunk loaders instead of the splitter's.
+///
+/// The splitter's loaders import the script by a fixed name, which the *Try again* button changes, and they
+/// expect chunk names without hashes.
 pub fn with_linker(linker: &str, script: &str) -> String {
     // wasm-bindgen repeats the import and its entry for each split point.
     let mut entry = Some(format!("{LOADERS}: __loaders,\n"));

@@ -1,4 +1,5 @@
-//! The texts that the page fetches at run time, read from `www` and from the faults' opening comments.
+//! Collects the text files that the page fetches at run time, from `www` and from the faults' module
+//! documentation.
 
 use std::fs;
 
@@ -10,16 +11,16 @@ use super::html;
 use super::reference::{REFERENCE, reference};
 use crate::{Done, shell};
 
-/// The lesson of a new session.
+/// Path of the lesson that a new session opens.
 pub const OPENING_LESSON: &str = "lessons/crossed-letters.md";
 
-/// The page's own texts.
+/// Path of the file with the page's UI strings.
 pub const WORDS: &str = "words/en.txt";
 
-/// Adds all texts to the page.
+/// Adds all text content, such as lessons, guides and UI strings, to the site.
 ///
 /// # Errors
-/// When a source cannot be read.
+/// Fails if a source file cannot be read.
 pub fn put_all(files: &mut Files) -> Done {
     for text in [names("lessons")?, names("recaps")?].concat() {
         files.put(&text, source(&text)?);
@@ -43,9 +44,10 @@ pub fn put_all(files: &mut Files) -> Done {
     Ok(())
 }
 
-/// Adds the released lessons that have a step which the present one lacks. A grader needs no others.
+/// Adds the lessons from earlier releases that have a step missing from the current version. Only those are
+/// needed to grade old work.
 fn put_editions(files: &mut Files) -> Done {
-    // A file manager may leave its own files there.
+    // Skip stray files, such as those left by a file manager.
     for release in names("editions")?.iter().filter(|name| !name.contains('.')) {
         for name in names(release)?.iter().filter(|name| name.ends_with(".md")) {
             let (released, present) = (source(name)?, source(&name.replace(release, "lessons"))?);
@@ -58,10 +60,10 @@ fn put_editions(files: &mut Files) -> Done {
     Ok(())
 }
 
-/// Fills the page's HTML with the front page's texts, such as `{front.title}`, and its pictures.
+/// Replaces placeholders such as `{front.title}` in `html` with the front page's strings and pictures.
 ///
 /// # Errors
-/// When a source cannot be read.
+/// Fails if a source file cannot be read.
 pub fn with_opening(html: &str) -> Done<String> {
     let mut html = html.to_owned();
     for (name, text) in catalogue()?.lines().filter_map(|line| line.split_once(": ")) {
@@ -73,23 +75,23 @@ pub fn with_opening(html: &str) -> Done<String> {
     Ok(html)
 }
 
-/// A text below `www`.
+/// Reads the text file `name` under `www`.
 ///
 /// # Errors
-/// When it cannot be read.
+/// Fails if the file cannot be read.
 pub fn source(name: &str) -> Done<String> {
     fs::read_to_string(shell::root().join("www").join(name))
         .map_err(|why| format!("cannot read www/{name}: {why}"))
 }
 
-/// The files of a folder below `www`.
+/// Lists the entries of a folder under `www`, as paths relative to `www`.
 fn names(folder: &str) -> Done<Vec<String>> {
     let entries = fs::read_dir(shell::root().join("www").join(folder))
         .map_err(|why| format!("cannot read www/{folder}: {why}"))?;
     Ok(entries.flatten().map(|entry| format!("{folder}/{}", entry.file_name().to_string_lossy())).collect())
 }
 
-/// The sections of each fault's opening comment, by the fault's id.
+/// Extracts the description of each fault from its module documentation, as (fault ID, Markdown).
 fn about_faults() -> Done<Vec<(String, String)>> {
     let cannot = |why| format!("cannot read src/faults: {why}");
     let mut found = Vec::new();
@@ -103,14 +105,14 @@ fn about_faults() -> Done<Vec<(String, String)>> {
     Ok(found)
 }
 
-/// The Markdown of a file's opening comment, from its first heading on.
+/// Extracts a Rust file's module documentation, starting at its first heading.
 fn sections(rust: &str) -> String {
     let comment = rust.lines().map_while(|line| line.strip_prefix("//!"));
     let lines = comment.map(|line| line.strip_prefix(' ').unwrap_or(line));
     lines.skip_while(|line| !line.starts_with("# ")).fold(String::new(), |text, line| text + line + "\n")
 }
 
-/// A file of words without comments and blank lines.
+/// Removes comments and blank lines from a string file.
 fn without_comments(words: &str) -> String {
     let entries = words.lines().filter(|line| !line.starts_with('#') && !line.trim().is_empty());
     entries.fold(String::new(), |text, line| text + line + "\n")

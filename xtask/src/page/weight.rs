@@ -1,6 +1,7 @@
-//! The compressed copies of a release's files, and the limits on what each screen loads.
+//! Precompresses a release's files and enforces each screen's download size limit.
 //!
-//! Node's zlib compresses: a brotli crate would have to be compiled before the first `serve`, which does not use it.
+//! Compression uses Node's zlib. A Brotli crate would have to be compiled before the first `serve`, which
+//! does not need it.
 
 use std::fs;
 use std::path::Path;
@@ -11,25 +12,26 @@ use super::Form;
 use super::files::Files;
 use crate::{Done, say, shell};
 
-/// The limits on what an address loads before its first click works, in KB after brotli. `#play` loads what the front page does,
-/// and `#thruster` is a lesson that needs no judge.
+/// Download size limits per route, in KB after Brotli, counting everything loaded before the route is
+/// interactive. `#play` loads the same as the front page, and `#thruster` represents lessons that do not need
+/// the judge.
 pub const LIMITS: [(&str, u64); 4] = [("#play", 850), ("#draw", 650), ("#step", 1_950), ("#thruster", 3_100)];
 
-/// The names of the files that each address of [`LIMITS`] loads.
+/// For each route in [`LIMITS`], the names of the files that it loads.
 pub type Loaded = [Vec<String>; LIMITS.len()];
 
-/// Writes `.br` and `.gz` beside `files` in `folder`, and checks the sizes of those named in `loaded`.
-/// Without Node it only warns.
+/// Writes `.br` and `.gz` copies of `files` in `folder`, and checks the download sizes of those in `loaded`.
+/// Without Node, only prints a warning.
 ///
 /// # Errors
-/// When compression fails, or a checked page is over a limit.
+/// Fails if compression fails or a `Checked` build exceeds a limit.
 pub fn compress_and_check(folder: &Path, files: &Files, loaded: &Loaded, form: Form) -> Done {
     if shell::find("node").is_none() {
         say::warning("no Node: the page works, but has no .br and .gz files, and its size is not checked.");
         return Ok(());
     }
     let script = shell::root().join("xtask/src/page/compress.mjs");
-    // Few visitors load a lesson's page, and a PNG is compressed already.
+    // Skip `learn/`: few visitors load those pages, and PNGs are already compressed.
     let names = files.0.keys().filter(|name| !name.starts_with(previews::FOLDER));
     let is_weighed = |name: &String| loaded.iter().any(|names| names.contains(name));
     let (best, quick): (Vec<_>, Vec<_>) = names.partition(|name| form != Form::Checked || is_weighed(name));

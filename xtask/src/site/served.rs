@@ -1,4 +1,4 @@
-//! What `serve` answers with: the state of the first build, and then the built page.
+//! The content that `serve` responds with: a status page during the first build, then the built site.
 
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::path::PathBuf;
@@ -9,18 +9,18 @@ use lightcone_server::{Content, Site};
 use crate::page::Form;
 use crate::say::{self, Stopwatch};
 
-/// How far the page is.
+/// The build status of the page being served.
 #[derive(Clone)]
 pub enum State {
     /// The first build is running.
     Building(Form, Stopwatch),
     /// The first build has failed with this error.
     Failed(String),
-    /// The page is there, and was rebuilt this often.
+    /// The page is built. Holds the number of rebuilds so far.
     Ready(u64),
 }
 
-/// The page's folder and its state, which all clones share.
+/// The folder being served and its build status, shared between clones.
 #[derive(Clone)]
 pub struct Served {
     folder: PathBuf,
@@ -28,12 +28,12 @@ pub struct Served {
 }
 
 impl Served {
-    /// A page whose first build starts now.
+    /// Creates a site whose first build is just starting.
     pub fn new(folder: PathBuf, form: Form) -> Self {
         Self { folder, state: Arc::new(Mutex::new(State::Building(form, Stopwatch::start()))) }
     }
 
-    /// Changes the state, which reloads the open tabs.
+    /// Updates the build status, which reloads any open browser tabs.
     pub fn set(&self, state: State) {
         *self.state.lock().expect("copying does not panic") = state;
     }

@@ -1,4 +1,5 @@
-//! actionlint, the linter of GitHub workflows. Neither cargo nor Debian has it; conda-forge does.
+//! Installs actionlint, the linter for GitHub workflows. It comes from conda-forge, because neither Cargo nor
+//! Debian provides it.
 
 use std::path::PathBuf;
 
@@ -11,10 +12,10 @@ const VERSION: &str = "1.7.12";
 const ADVICE: &str = "The check of the workflows needs actionlint: put it on the search path \
     (github.com/rhysd/actionlint has builds), or install micromamba, mamba or conda, with which this command fetches it.";
 
-/// The program on the search path, or else ours, which is installed first if it is missing.
+/// Returns the path of actionlint, installing a private copy if it is not on `PATH`.
 ///
 /// # Errors
-/// One sentence on what to install.
+/// Returns installation advice if it cannot be installed.
 pub fn install() -> Done<PathBuf> {
     let prefix = cargo_home().join("lightcone").join(format!("actionlint-{VERSION}"));
     let ours = prefix.join("bin").join(format!("actionlint{}", std::env::consts::EXE_SUFFIX));

@@ -1,4 +1,4 @@
-//! The browsers that the tests drive, and the driver that wasm-bindgen's test runner talks to.
+//! Finds or installs the browsers for the tests, and the WebDriver for wasm-bindgen's test runner.
 
 use std::ffi::OsString;
 use std::path::PathBuf;
@@ -12,26 +12,28 @@ const FIREFOX_ADVICE: &str = "The smoke test needs Firefox: install it, and name
 const FONT_ADVICE: &str =
     "The browser tests need Arial or a font of the same widths: install Liberation Sans, and fontconfig.";
 
-/// Chromium without its own interface, which the full browser renders anew for every test's profile.
+/// Name of the Chromium build without a UI. The full browser renders its UI again for each test's profile.
 const HEADLESS_SHELL: &str = "chromium-headless-shell";
 
-/// The driver's program. `.cargo/config.toml` makes this bare name the default of `CHROMEDRIVER`, for xtask too.
+/// Name of the ChromeDriver executable. `.cargo/config.toml` sets `CHROMEDRIVER` to this by default, which
+/// also affects xtask.
 const DRIVER: &str = "chromedriver";
 
-/// A browser and its driver.
+/// The paths of Chromium and ChromeDriver.
 pub struct Browser {
-    /// The browser's program.
+    /// Path of the full Chromium or Chrome executable.
     pub chromium: PathBuf,
-    /// The program for the many profiles of `tests/browser`: the headless shell, unless it is missing or `CHROMIUM` is set.
+    /// Path of the browser for `tests/browser`, which creates many profiles. This is the headless shell,
+    /// unless that is missing or `CHROMIUM` is set.
     pub headless: PathBuf,
-    /// The driver's program.
+    /// Path of the ChromeDriver executable.
     pub driver: PathBuf,
 }
 
-/// Finds both, and installs them on Debian if one is missing.
+/// Finds Chromium and ChromeDriver, installing them on Debian if either is missing.
 ///
 /// # Errors
-/// One sentence on what to install.
+/// Returns installation advice if they cannot be installed.
 pub fn install() -> Done<Browser> {
     if let Some(browser) = find()? {
         return Ok(browser);
@@ -44,10 +46,10 @@ pub fn install() -> Done<Browser> {
     find()?.ok_or_else(|| ADVICE.to_owned())
 }
 
-/// The one that is there, if there is one.
+/// Finds an installed Chromium and ChromeDriver. Returns `None` if either is missing.
 ///
 /// # Errors
-/// When a variable names a program that is not there.
+/// Fails if `CHROMIUM` or `CHROMEDRIVER` names a file that does not exist.
 pub fn find() -> Done<Option<Browser>> {
     let named = chosen("CHROMIUM")?;
     let headless = named.clone().or_else(|| shell::find(HEADLESS_SHELL));
@@ -68,11 +70,11 @@ pub fn find() -> Done<Option<Browser>> {
     }))
 }
 
-/// Installs a font with Arial's widths on Debian, if there is none. The tests measure painted labels, and the usual
-/// fallback on Linux, DejaVu Sans, is wider than the layout expects.
+/// Installs a font with Arial's metrics on Debian, if there is none. The tests measure rendered labels, and
+/// the usual Linux fallback, DejaVu Sans, is wider than the layout expects.
 ///
 /// # Errors
-/// One sentence on what to install.
+/// Returns installation advice if the font cannot be installed.
 pub fn install_font() -> Done {
     if !cfg!(target_os = "linux") {
         return Ok(());
@@ -84,10 +86,10 @@ pub fn install_font() -> Done {
     system::install(&["fontconfig", "fonts-liberation"], "Installing Liberation Sans (once)", FONT_ADVICE)
 }
 
-/// Finds Firefox, and installs it on Debian if it is missing. It needs no driver.
+/// Finds Firefox, installing it on Debian if it is missing. It needs no separate driver.
 ///
 /// # Errors
-/// One sentence on what to install.
+/// Returns installation advice if it cannot be installed.
 pub fn install_firefox() -> Done<PathBuf> {
     if let Some(firefox) = find_firefox()? {
         return Ok(firefox);
@@ -103,10 +105,10 @@ fn find_firefox() -> Done<Option<PathBuf>> {
     Ok(chosen("FIREFOX")?.or_else(on_path).or_else(on_macos))
 }
 
-/// Installs WebKitGTK's driver and Xvfb on Debian, if one is missing.
+/// Installs WebKitGTK's driver and Xvfb on Debian, if either is missing.
 ///
 /// # Errors
-/// One sentence on what to install.
+/// Returns installation advice if they cannot be installed.
 pub fn install_webkit() -> Done {
     if ["WebKitWebDriver", "xvfb-run", "xauth"].into_iter().all(|name| shell::find(name).is_some()) {
         return Ok(());
@@ -118,8 +120,8 @@ pub fn install_webkit() -> Done {
     )
 }
 
-/// A program that a variable names. A name that leads nowhere is an error: falling back in silence
-/// would test another browser than the person asked for.
+/// Returns the executable named by an environment variable, if set. A nonexistent path is an error, because a
+/// silent fallback would test the wrong browser.
 fn chosen(variable: &str) -> Done<Option<PathBuf>> {
     program_in(variable, std::env::var_os(variable))
 }

@@ -1,8 +1,9 @@
-//! Rust programs for the tests alone: trunk, wasm-pack, and wasm-bindgen's test runner.
+//! Installs the Rust tools that only the tests need: trunk, wasm-pack and wasm-bindgen's test runner.
 //!
-//! Where conda-forge's build can be installed, it goes into a private folder in cargo's home. Otherwise cargo compiles
-//! the tool without optimisation, in a third of the time: all mostly wait for the compiler. It goes into cargo's `bin`
-//! folder, so that it also works by hand, or into the private folder if another version is there.
+//! If possible, conda-forge's build is installed in a private folder under Cargo's home. Otherwise Cargo
+//! compiles the tool without optimisation, which takes a third of the time and costs little, since these
+//! tools mostly wait for the compiler. The result goes into Cargo's `bin` folder so that it can also be run
+//! manually, or into the private folder if another version is already installed.
 
 use std::path::{Path, PathBuf};
 
@@ -10,41 +11,44 @@ use crate::tools::conda;
 use crate::tools::rust::cargo_home;
 use crate::{Done, say, shell};
 
-/// The oldest trunk that the project takes, and the newest that its oldest Rust compiles. The manual names it too.
+/// The trunk version to install: the oldest that the project supports, and the newest that compiles with its
+/// minimum Rust version. The manual also names it.
 const TRUNK: &str = "0.21.14";
 
-/// That trunk locks libdeflate 1.23, whose code for AVX-512 GCC 16 refuses. These flags leave it out.
+/// C flags for building trunk. They disable the AVX-512 code in its locked libdeflate 1.23, which GCC 16
+/// rejects.
 const TRUNK_C_FLAGS: &str =
     "-DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_VPCLMULQDQ -DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_AVX512VNNI";
 
 const WASM_PACK: &str = "0.14.0";
 
-/// A program that cargo can install, at exactly one version.
+/// A tool that Cargo can install, pinned to one version.
 struct Tool {
     krate: &'static str,
     program: &'static str,
     version: String,
     options: &'static [&'static str],
-    /// Added to `CFLAGS`.
+    /// Flags appended to `CFLAGS` when compiling the tool.
     c_flags: &'static str,
     /// Whether conda-forge has this version, under the crate's name.
     is_prebuilt: bool,
-    /// How long it takes on two cores.
+    /// The approximate compile time on two cores, for the progress message.
     duration: &'static str,
 }
 
-/// The folder of trunk, which only its own check needs.
+/// Installs trunk if necessary and returns the folder of its executable. Only the `trunk` check needs it.
 ///
 /// # Errors
-/// When it cannot be built.
+/// Fails if trunk cannot be built.
 pub fn install_trunk() -> Done<PathBuf> {
     trunk().ensure()
 }
 
-/// The folder of wasm-pack, likewise.
+/// Installs wasm-pack if necessary and returns the folder of its executable. Only the `wasm-pack` check needs
+/// it.
 ///
 /// # Errors
-/// When it cannot be built.
+/// Fails if wasm-pack cannot be built.
 pub fn install_wasm_pack() -> Done<PathBuf> {
     let tool = Tool {
         krate: "wasm-pack",
@@ -58,10 +62,10 @@ pub fn install_wasm_pack() -> Done<PathBuf> {
     tool.ensure()
 }
 
-/// The folder of wasm-bindgen's test runner.
+/// Installs wasm-bindgen's test runner if necessary and returns the folder of its executable.
 ///
 /// # Errors
-/// When it cannot be built, or `Cargo.lock` names no version of wasm-bindgen.
+/// Fails if it cannot be built, or `Cargo.lock` has no version of wasm-bindgen.
 pub fn install_wasm_bindgen() -> Done<PathBuf> {
     wasm_bindgen()?.ensure()
 }
@@ -87,7 +91,7 @@ fn wasm_bindgen() -> Done<Tool> {
         krate: "wasm-bindgen-cli",
         program: "wasm-bindgen",
         version: version.to_owned(),
-        // Without `--locked`: the lock file inside the crate names a crate version that was withdrawn.
+        // Omit `--locked`, because the crate's lock file refers to a yanked version.
         options: &["--no-default-features"],
         c_flags: "",
         is_prebuilt: false,
@@ -96,7 +100,7 @@ fn wasm_bindgen() -> Done<Tool> {
 }
 
 impl Tool {
-    /// The folder of a program with the right version, which is installed first if there is none.
+    /// Returns the folder that contains the required version of the tool, installing it if necessary.
     fn ensure(&self) -> Done<PathBuf> {
         let private = private_root(self.krate, &self.version);
         if self.is_right(&private.join("bin").join(self.program)) {
@@ -135,12 +139,12 @@ impl Tool {
     }
 
     fn is_right(&self, program: &Path) -> bool {
-        // trunk takes this variable for an option of its own and stops at its value.
+        // trunk parses `NO_COLOR` as one of its own options and rejects its value.
         shell::capture(shell::command(program).arg("--version").env_remove("NO_COLOR"))
             .is_some_and(|said| said.split_whitespace().any(|word| word == self.version))
     }
 
-    /// Whether a prebuilt program could be installed into `root`, and runs.
+    /// Tries to install a prebuilt copy of the tool into `root`. Returns whether it was installed and runs.
     fn download(&self, root: &Path) -> bool {
         self.is_prebuilt
             && conda::install(self.krate, &self.version, root).is_ok()
@@ -173,18 +177,19 @@ impl Tool {
                 .env_remove("RUSTFLAGS"),
         )?;
         say::line(&format!("    done in {} s", watch.seconds()));
-        // Frees a gigabyte. Only after success, so that an interrupted installation resumes.
+        // This frees a gigabyte. Do it only after success, so that an interrupted installation can resume.
         let _absent = std::fs::remove_dir_all(build_folder());
         Ok(())
     }
 }
 
-/// Where the tools are built.
+/// Returns the target folder for compiling tools.
 fn build_folder() -> PathBuf {
     shell::target_dir().join("xtask-tools")
 }
 
-/// Where our version of a tool goes when another version has the usual place.
+/// Returns the project's private installation folder for a tool, which avoids replacing another installed
+/// version.
 fn private_root(krate: &str, version: &str) -> PathBuf {
     cargo_home().join("lightcone").join(format!("{krate}-{version}"))
 }
@@ -193,7 +198,7 @@ fn folder_of(program: &Path) -> PathBuf {
     program.parent().map(Path::to_path_buf).unwrap_or_default()
 }
 
-/// The version of `package` in the text of a `Cargo.lock`.
+/// Extracts the version of `package` from the contents of a `Cargo.lock`.
 fn locked_version<'lock>(lock: &'lock str, package: &str) -> Option<&'lock str> {
     let name = format!("name = \"{package}\"");
     let mut lines = lock.lines().skip_while(|line| *line != name).skip(1);

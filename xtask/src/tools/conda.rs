@@ -4,10 +4,10 @@ use std::path::Path;
 
 use crate::{Done, say, shell};
 
-/// Installs one version of a package, whose programs go to `prefix/bin`.
+/// Installs a specific version of a conda-forge package, with its executables in `prefix/bin`.
 ///
 /// # Errors
-/// When there is no package manager, or it fails.
+/// Fails if no conda package manager is available or the installation fails.
 pub fn install(package: &str, version: &str, prefix: &Path) -> Done {
     let manager = ["micromamba", "mamba", "conda"].into_iter().find_map(shell::find);
     let manager = manager.ok_or("there is no micromamba, mamba or conda")?;

@@ -1,4 +1,5 @@
-//! Node and the packages below `tests/browser`: the optimiser, the minifier, the linters and the browser driver.
+//! Installs Node and the npm packages of `tests/browser`: the optimiser, the minifier, the linters and the
+//! browser driver.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -7,13 +8,13 @@ use crate::{Done, say, shell, tools::system};
 
 const MIN_NODE: u32 = 18;
 
-/// What to do without Node.
+/// The error message shown when Node is missing or too old.
 pub const ADVICE: &str = "Node 18.19 or newer with npm is needed: install it from nodejs.org or your system's packages, and try again.";
 
-/// Makes sure that Node, npm and the packages of the lock file are there.
+/// Ensures that Node, npm and the locked npm packages are installed.
 ///
 /// # Errors
-/// One sentence on what to install, or npm's failure.
+/// Returns installation advice if Node cannot be installed, or an error if npm fails.
 pub fn install() -> Done {
     if !is_recent("node") || shell::capture(npm().arg("--version")).is_none() {
         system::install(&["nodejs", "npm"], "Installing Node (once; about two minutes)", ADVICE)?;
@@ -24,25 +25,25 @@ pub fn install() -> Done {
     packages(&folder())
 }
 
-/// Whether this program is a Node that is new enough.
+/// Returns whether the executable `node` is a supported version of Node.
 pub fn is_recent(node: &str) -> bool {
     major(shell::capture(shell::command(node).arg("--version"))) >= Some(MIN_NODE)
 }
 
-/// A script of the installed packages, if it is there.
+/// Resolves `path` within the installed `node_modules`, or returns `None` if the file does not exist.
 pub fn script(path: &str) -> Option<PathBuf> {
     Some(folder().join("node_modules").join(path)).filter(|path| path.is_file())
 }
 
-/// The folder of the packages and of the browser tests.
+/// Returns the folder of the browser tests and their npm packages.
 pub fn folder() -> PathBuf {
     shell::root().join("tests/browser")
 }
 
-/// Installs a folder's packages exactly as locked, unless that has been done for this very lock file.
+/// Runs `npm ci` in `folder`, unless its current lock file is already installed.
 ///
 /// # Errors
-/// When the lock file cannot be read, or npm fails.
+/// Fails if the lock file cannot be read or npm fails.
 pub fn packages(folder: &Path) -> Done {
     let stamp = folder.join("node_modules/.installed-lock.json");
     let lock = std::fs::read(folder.join("package-lock.json"))
@@ -51,7 +52,7 @@ pub fn packages(folder: &Path) -> Done {
         return Ok(());
     }
     say::step(&format!("Installing the npm packages in {} (once; under a minute)", folder.display()));
-    // Scripts stay off: none of the packages needs one, and some would download.
+    // Disable install scripts: no package needs one, and some would download files.
     shell::run(
         npm()
             .args(["ci", "--include=dev", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"])
@@ -64,7 +65,7 @@ fn npm() -> Command {
     shell::command(if cfg!(windows) { "npm.cmd" } else { "npm" })
 }
 
-/// The 20 of `v20.20.2`.
+/// Parses the major version from output such as `v20.20.2`.
 fn major(said: Option<String>) -> Option<u32> {
     said?.strip_prefix('v')?.split('.').next()?.parse().ok()
 }

@@ -1,23 +1,23 @@
-//! What comes with Rust itself: targets, the formatter and the linter.
+//! Installs Rust toolchain components: targets, rustfmt and Clippy.
 
 use std::path::PathBuf;
 
 use crate::{Done, say, shell};
 
-/// The page's target.
+/// The WebAssembly target triple for which the page is compiled.
 pub const WASM: &str = "wasm32-unknown-unknown";
 
-/// The toolchain's folder.
+/// Returns the Rust toolchain's sysroot.
 ///
 /// # Errors
-/// When `rustc` does not run.
+/// Fails if `rustc` cannot be run.
 pub fn sysroot() -> Done<PathBuf> {
     let sysroot = shell::capture(shell::command("rustc").args(["--print", "sysroot"]))
         .ok_or("`rustc` does not run. Install Rust with rustup (rustup.rs) and try again.")?;
     Ok(sysroot.into())
 }
 
-/// Cargo's home folder, found as cargo finds it.
+/// Returns Cargo's home folder: `CARGO_HOME` if set, otherwise `~/.cargo`.
 pub fn cargo_home() -> PathBuf {
     std::env::var_os("CARGO_HOME")
         .map_or_else(|| std::env::home_dir().unwrap_or_default().join(".cargo"), PathBuf::from)
@@ -28,7 +28,8 @@ pub fn wasm_target() -> Done {
     target(WASM)
 }
 
-/// Installs the musl target of this processor and a C compiler for it, if they are missing. Returns the target's name.
+/// Installs the musl target for the host architecture and its C compiler, if missing. Returns the target
+/// triple.
 pub fn musl_target() -> Done<String> {
     let name = format!("{}-unknown-linux-musl", std::env::consts::ARCH);
     target(&name)?;

@@ -1,12 +1,12 @@
-//! Packages of the operating system. Only Debian is known; elsewhere a person is told what to install.
+//! Installs operating system packages. Only Debian is supported; elsewhere the user is told what to install.
 
 use crate::{Done, say, shell};
 
-/// Installs packages with apt, as root or through a `sudo` that does not ask.
+/// Installs packages with apt, as root or through passwordless `sudo`.
 ///
 /// # Errors
-/// Elsewhere than on Debian, without the right to install, and when apt fails: `otherwise` tells the
-/// person what to install by hand.
+/// Fails on systems other than Debian, without sufficient privileges, or if apt fails. The error includes
+/// `otherwise`, which tells the user what to install manually.
 pub fn install(packages: &[&str], saying: &str, otherwise: &str) -> Done {
     if !is_debian() {
         return Err(otherwise.to_owned());
@@ -57,7 +57,8 @@ fn privilege() -> Privilege {
     }
 }
 
-/// Debian itself: distributions made from it package browsers in ways of their own.
+/// Returns whether the system is Debian itself. Derivatives do not count, because they package browsers
+/// differently.
 fn is_debian() -> bool {
     std::fs::read_to_string("/etc/os-release").is_ok_and(|text| text.lines().any(|line| line == "ID=debian"))
 }
