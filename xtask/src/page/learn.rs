@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn only_the_functions_of_this_step_leave_the_script() {
+    fn only_learn_exports_are_removed_from_the_script() {
         let [own, other] = ["learn_ids", "main"]
             .map(|name| format!("export function {name}() {{\ntry {{\n}} catch {{\n}}\n}}\n"));
         assert_eq!(

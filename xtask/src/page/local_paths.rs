@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn without_variables_the_flags_join_the_configuration() {
+    fn flags_use_cargo_config_when_rustflags_is_unset() {
         let cargo = remapped(None, None);
         assert_eq!(cargo.get_envs().count(), 0);
         let flags =

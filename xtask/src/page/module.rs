@@ -181,7 +181,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_entry_leads_to_what_the_page_loads() {
+    fn api_entry_references_the_script_module_and_chunks() {
         let program = Program { script: "lightcone-1.js".to_owned(), wasm: "lightcone-2.wasm".to_owned() };
         let entry = program.entry(&["chunk-3.wasm".to_owned()]);
         assert_eq!(entry.matches("./lightcone-1.js").count(), 2, "{entry}");
@@ -191,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn the_types_have_one_start() {
+    fn type_declarations_have_one_default_export() {
         let types = types_of_class(
             "export class Lightcone {}\nexport type InitInput = 1;\nexport default function x();",
         );

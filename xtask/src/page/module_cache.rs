@@ -43,7 +43,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_module_is_made_again_only_when_its_program_has_changed() {
+    fn cached_module_is_reused_unless_stale_or_damaged() {
         let folder = crate::shell::Scratch::new("module-cache").expect("a folder");
         let path = folder.0.join("page.wasm");
         let made = |text: &str| {

@@ -117,7 +117,7 @@ mod tests {
     use super::{MIN_WASM_OPT, version};
 
     #[test]
-    fn debians_wasm_opt_is_known_as_too_old() {
+    fn debian_wasm_opt_is_detected_as_too_old() {
         assert_eq!(version("wasm-opt version 132 (version_132)"), Some(132));
         assert!(version("wasm-opt version 108 (version_108)") < Some(MIN_WASM_OPT));
         assert_eq!(version("no such thing"), None);

@@ -73,14 +73,14 @@ mod tests {
     }
 
     #[test]
-    fn links_become_their_words_and_code_stays() {
+    fn links_are_replaced_by_their_text_outside_code() {
         let text = "a [`#[test]`](b.md#c), `f[0](x)` and [1] [d](#e)";
         assert_eq!(without_links(text), "a `#[test]`, `f[0](x)` and [1] d");
     }
 
     /// The editor's autocompletion for `net.` uses the manual's table, so that table must match the source.
     #[test]
-    fn the_table_of_net_and_its_source_name_the_same_members() {
+    fn documented_net_members_match_the_source() {
         let reference = reference().unwrap();
         let rows = reference.lines().skip_while(|line| !line.starts_with("| `net` |")).skip(2);
         let cells = String::from_iter(rows.map_while(|row| row.split('|').nth(1)));

@@ -99,7 +99,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_broken_splitter_fails_only_the_checks() {
+    fn splitter_failure_is_fatal_only_in_checked_builds() {
         let broken = || Done::<()>::Err("unknown relocation".to_owned());
         let silent = |warning: &str| panic!("{warning}");
         for form in [Form::Release, Form::Optimised] {
@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn a_chunks_name_tells_who_needs_it() {
+    fn chunk_file_name_identifies_its_split_points() {
         let chunk = Chunk { points: vec!["play".into(), SESSION.into()], wasm: Vec::new() };
         let file = chunk.stem() + "-0f.wasm";
         assert_eq!(["play", "step", SESSION].map(|point| is_needed_by(point, &file)), [true, false, true]);

@@ -123,19 +123,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_faults_comment_becomes_its_sections() {
+    fn fault_docs_are_extracted_from_the_first_heading() {
         let rust =
             "//! Loses packets.\n//!\n//! # What it does\n//!\n//! It *loses*.\n\nuse x;\n//! # Not this\n";
         assert_eq!(sections(rust), "# What it does\n\nIt *loses*.\n");
     }
 
     #[test]
-    fn words_lose_comments_and_keep_their_spaces() {
+    fn stripping_comments_preserves_spaces_in_strings() {
         assert_eq!(without_comments("# Note: x\n\na.b: No. #1 \n\nc:  and\n"), "a.b: No. #1 \nc:  and\n");
     }
 
     #[test]
-    fn the_page_gets_its_words_and_no_fault_called_lib() {
+    fn site_includes_strings_lessons_fault_docs_and_needed_editions() {
         let mut files = Files::default();
         put_all(&mut files).expect("the sources are there");
         assert!(files.0.contains_key(WORDS) && files.0.contains_key(OPENING_LESSON));

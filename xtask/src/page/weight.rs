@@ -80,7 +80,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_byte_over_any_limit_fails_only_the_checks() {
+    fn exceeding_a_size_limit_is_fatal_only_in_checked_builds() {
         let full = LIMITS.map(|(_, limit)| limit * 1_000);
         assert_eq!(check(&full, Form::Checked), Ok(()));
         for (place, (address, _)) in LIMITS.into_iter().enumerate() {

@@ -142,7 +142,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_driver_of_cargos_settings_is_left_to_the_search_path_and_a_wrong_path_is_refused() {
+    fn default_chromedriver_uses_path_and_a_missing_file_is_rejected() {
         let settings = include_str!("../../../.cargo/config.toml");
         let default = settings.lines().find_map(|line| line.strip_prefix("CHROMEDRIVER = ")).unwrap();
         let chosen = |value: &str| program_in("CHROMEDRIVER", Some(value.into()));
