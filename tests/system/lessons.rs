@@ -1,9 +1,12 @@
-//! The lessons. `laws` lists what each one keeps, and `walk` visits them with those laws. Here are the linter, the golden
-//! files and the tests of the course as a whole.
+//! Tests of the lessons. The `laws` module lists the invariants that every lesson must satisfy, and `walk`
+//! steps through the lessons to check them. This file runs the linter, the golden-file comparison and the
+//! course-wide tests.
 //!
-//! What each step shows is kept in `tests/golden/lessons`, with the numbers that its texts take from the run.
-//! `UPDATE_EXPECT=1 cargo test --test system lessons` rewrites them, to be read in review.
-//! `LIGHTCONE_LESSONS=thruster,ghost` checks only those lessons; skip the tests named `of_the_course` then.
+//! `tests/golden/lessons` records what each step shows, including the numbers computed from its run. To
+//! regenerate these files for review, run `UPDATE_EXPECT=1 cargo test --test system lessons`.
+//!
+//! Set `LIGHTCONE_LESSONS=thruster,ghost` to check only those lessons. In that case, skip the tests whose
+//! names start with `of_the_course`, which cover the whole course.
 
 mod aids;
 mod camera;
@@ -48,7 +51,8 @@ use lightcone::scenes::lesson::{Choice, StagedLesson, Staging, Step, Until, syll
 use lightcone::scenes::{self, Evidence};
 use lightcone::sim::Act;
 
-/// The lessons that `LIGHTCONE_LESSONS` names, or else all, in the order of the map.
+/// Returns the lessons listed in the `LIGHTCONE_LESSONS` environment variable, or all lessons in course order
+/// if it is unset.
 fn chosen_topics() -> Vec<&'static Topic> {
     let Ok(ids) = std::env::var("LIGHTCONE_LESSONS") else { return syllabus::topics().collect() };
     let find =
@@ -56,7 +60,7 @@ fn chosen_topics() -> Vec<&'static Topic> {
     ids.split(',').map(find).collect()
 }
 
-/// The sets of puzzles, unless `LIGHTCONE_LESSONS` names lessons.
+/// Returns all puzzle sets, or none if the `LIGHTCONE_LESSONS` environment variable is set.
 fn chosen_puzzles() -> Vec<&'static Topic> {
     syllabus::puzzle_sets::ALL.iter().filter(|_| std::env::var("LIGHTCONE_LESSONS").is_err()).collect()
 }
@@ -65,7 +69,7 @@ pub fn staged_lessons() -> impl Iterator<Item = (&'static Topic, StagedLesson)> 
     chosen_topics().into_iter().map(|topic| (topic, crate::course::lesson(topic.id)))
 }
 
-/// Fails with all findings, if there are any.
+/// Panics with all the failure messages in `failed`, unless the list is empty.
 #[track_caller]
 fn report(failed: &[String]) {
     assert!(failed.is_empty(), "\n{}", failed.join("\n"));
@@ -98,7 +102,7 @@ fn of_the_course_the_right_answer_is_not_told_by_its_place_or_its_length() {
             longest += usize::from(others.max() < Some(length(&step.choices[place])));
         }
     }
-    // With two or three answers each, chance alone would give some four of ten.
+    // With two or three choices per question, about 40% would be expected by chance.
     for (what, count) in [("last", last), ("longest", longest)] {
         assert!(count * 100 <= asked * 60, "of {asked} right answers {count} are the {what} one");
     }
@@ -119,7 +123,7 @@ fn every_lesson_passes_the_linter_without_a_warning() {
 #[test]
 fn of_the_course_every_label_and_effect_of_a_lesson_stands_in_the_catalogue() {
     let mut words = BTreeSet::new();
-    // Teachers keep copies of the released lessons.
+    // Include the released lessons, because teachers keep copies of them.
     let editions = [
         ("9f2a4489", "released"),
         ("448f7403", "448f7403"),
@@ -141,9 +145,9 @@ fn of_the_course_every_label_and_effect_of_a_lesson_stands_in_the_catalogue() {
         for moment in lesson.steps.iter().filter_map(|step| step.moment.as_ref()) {
             let tried = moment.tried.iter().map(|(_, run)| run);
             let runs = tried.chain([&moment.run]).chain(&moment.solution).chain(&moment.before);
-            // A program's labels are its author's text, which is shown as it is.
+            // The labels of a sandbox program are written by its author and displayed verbatim.
             for run in runs.filter(|run| run.program().is_none()) {
-                // Steps and editions share many runs.
+                // Many steps and editions use the same run, so simulate each run only once.
                 let key = (run.scene.id, run.seed, run.settings().clone(), run.tape.clone());
                 if played.contains(&key) {
                     continue;
@@ -159,13 +163,13 @@ fn of_the_course_every_label_and_effect_of_a_lesson_stands_in_the_catalogue() {
             }
         }
     }
-    // A control of `in-doubt` leads to runs with these.
+    // These labels appear when the learner changes a control in the `in-doubt` lesson.
     for [written, decided] in
         [Matter::Lock, Matter::Leader, Matter::Members].into_iter().flat_map(Matter::values)
     {
         words.extend([written.to_owned(), format!("keep: {written}"), decided.to_owned()]);
     }
-    // The clients of the free Raft cluster have these.
+    // The clients of the free-play Raft cluster use these labels.
     words.extend(["not leader", "sequence"].map(str::to_owned));
     // A sandbox program with `// links: fifo` has this effect.
     words.insert("kept in order".to_owned());
@@ -174,7 +178,7 @@ fn of_the_course_every_label_and_effect_of_a_lesson_stands_in_the_catalogue() {
     let entries = catalogue.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
     let unused = entries.filter(|line| !words.iter().any(|word| line.starts_with(&name(word)[1..])));
     assert_eq!(unused.collect::<Vec<_>>(), [""; 0], "no lesson's run has these");
-    // Released translations have this one under its name in `stage.txt`.
+    // Released translations store this label under its key in `stage.txt`.
     words.remove("write 3, token");
     words.retain(|word| !word.is_empty() && !catalogue.contains(&name(word)));
     let lines: String = words.iter().map(|word| name(word) + word).collect();
@@ -193,7 +197,7 @@ fn each_step_shows_what_it_did() {
     }
 }
 
-/// A step as a learner meets it.
+/// Appends a transcript of a lesson step, as a learner sees it, to the golden-file output.
 fn tell(told: &mut String, id: &str, step: &Step, staging: &Staging) {
     let mut line = |text: &str| writeln!(told, "{text}").expect("a string takes all");
     line(&format!("\n#{id} {}", step.heading));
@@ -207,7 +211,7 @@ fn tell(told: &mut String, id: &str, step: &Step, staging: &Staging) {
     }
     let Some(moment) = &step.moment else { return };
     let run = moment.solution.as_ref().unwrap_or(&moment.run);
-    // The browser tests solve a goal by these lines.
+    // The browser tests read these lines to solve the goal.
     for action in moment.solving_actions() {
         let (Act::Drop(it) | Act::Delay(it, _)) = action.act else { continue };
         let verb = if matches!(action.act, Act::Drop(_)) { "tap" } else { "drag" };

@@ -1,4 +1,6 @@
-//! Fuses, marks, outcomes and twins, against times and counts that are worked out by hand; they and the instruments fit.
+//! Tests the visual aids of lessons against precomputed times and counts: timeout bars (`fuse`), event icons
+//! (`mark`), result summaries (`outcome`) and comparison runs (`twin`). Also checks that the aids and
+//! instruments fit on screen.
 
 use lightcone::app::aids::{self, RestCache};
 use lightcone::app::instrument::message;
@@ -20,7 +22,10 @@ const FUSE: &str =
 const BURNS: &str = "outcome: burn|burns = count \"burned\" at S; icon = flame; should be = 1; good = on target; bad = too far; too few = short";
 const TWINS: &str = "twin with thruster.lost = command-1: Command lost\ntwin: Answer lost";
 
-/// One command leaves at 1 s, and takes 100 ms. Its answer is lost, and the retry leaves at 3 s. `lines` begin in line 11.
+/// Builds a one-step lesson file with `lines` appended to its `run` block, starting at line 11.
+///
+/// In the run, a command is sent at 1 s and takes 100 ms to arrive. Its reply is lost, and it is retried at 3
+/// s.
 fn file(lines: &[&str]) -> String {
     let run = "set: thruster.commands = 1; thruster.backoff = 0 s\nwindow: 0 s to 6 s\nuntil: the end";
     format!("# Own\n\nscene: thruster\n\n## Look {{#look}}\n\n```run\n{run}\n{}\n```\n", lines.join("\n"))
@@ -62,7 +67,8 @@ fn beside_twins(model: &Model) -> String {
         .join(" ")
 }
 
-/// Each bar's state, and its start, the end of its filling and its tip in milliseconds, as read off the axis.
+/// Returns each drawn timeout bar as `(state, [start, end of the filled part, deadline])`. The times are read
+/// from the time axis, in milliseconds.
 fn bars(model: &Model) -> Vec<(&'static str, [i64; 3])> {
     let stage = staged(model, DESKTOP);
     let read = |figure: &Figure| {
@@ -131,7 +137,7 @@ fn every_icon_marks_its_events_and_a_lost_message_leaves_an_outline() {
 
 #[test]
 fn a_satellite_stands_below_on_or_beyond_its_orbit() {
-    // Vega burns twice.
+    // Vega fires its thruster twice.
     for (target, side) in [(3, -1), (2, 0), (1, 1)] {
         let line = format!("outcome: burns = count \"burned\" at S; icon = satellite; should be = {target}");
         let drawing =
@@ -192,7 +198,7 @@ fn in_a_small_picture_twins_take_turns_and_keep_both_outcomes() {
         texts(&shown(model, size).drawing, "").iter().filter(|(text, _)| text == wanted).count()
     };
     assert_eq!(said(&model, PHONE, "Vega"), 2);
-    // Only the step's own run, the lower one, has the fuse's handle.
+    // Only the step's main run, which is drawn below the comparison run, has a handle on its timeout bar.
     for (handles, other) in [(1, "Command lost"), (0, "Answer lost"), (1, "Command lost")] {
         let both = shown(&model, small);
         assert_eq!(both.handles.len(), handles);
@@ -303,7 +309,8 @@ fn count_of(drawing: &Drawing, class: &str) -> usize {
 fn ribbons_split_the_wait_into_travel_and_bytes() {
     let drawing = shown(&solved("batch", "one-message"), DESKTOP).drawing;
     assert_eq!(count_of(&drawing, "ribbon"), 2 * 12 + 2);
-    // Twelve round trips of 200 ms, and one. A reply of 1,022 bytes alone takes 852 ms at 9,600 bits a second.
+    // One run makes twelve 200 ms round trips and the other makes one. The 1,022-byte reply alone takes 852
+    // ms to transmit at 9,600 bit/s.
     let written = Vec::from_iter(texts(&drawing, "").into_iter().map(|(text, _)| text));
     for (start, end) in
         [("2.4", "s travel"), ("+ 1.6", "s for bytes"), ("20", "ms travel"), ("+ 89", "ms for bytes")]

@@ -1,4 +1,5 @@
-//! The camera, the wires, the cones, the cards and the strip of every step, on the page's own path to the picture.
+//! Checks the space-time diagram of every lesson step: its viewport, cut links, causal cones, node cards and
+//! compact strip form. Uses the same rendering code as the page.
 
 use std::collections::BTreeSet;
 
@@ -20,7 +21,7 @@ fn at_step(lesson: &str, id: &str) -> Model {
     model
 }
 
-/// The instant at which the lanes end.
+/// Returns the simulation time at which the node timelines end in the diagram.
 fn lanes_end(model: &Model, stage: &Stage) -> TrueTime {
     let frame = &stage.picture.frame;
     let end = if frame.axis == Axis::TrueTime { frame.window.to as u64 } else { u64::MAX };
@@ -145,7 +146,7 @@ pub fn a_card_shows_the_instant_at_which_the_lanes_end(sight: &Sight<'_>) -> Vec
     for card in stage.cards.iter().map(|card| &card.view) {
         let own = &cards[card.node.index()];
         let rows = || own.rows.iter().chain(own.second_face.iter().flatten());
-        // The picture adds up a bill from the whole trace, so that must have no later cost.
+        // The diagram sums transport costs over the whole trace, so the trace must have no cost after `end`.
         let is_billed = model.trace().fates().all(|it| it.fault != "transport-cost" || it.at <= end);
         let is_right = |row: &diagram::RowView| match row.label.as_str() {
             "bill" | "CPU time" => is_billed,
@@ -202,7 +203,7 @@ pub fn a_strip_shows_all_lanes_without_scrolling(sight: &Sight<'_>) -> Vec<Strin
         if picture.lanes.len() != model.lane_count() || picture.frame.content_height > height || !is_bare {
             wrong.push(format!("{} lanes in {width} × {height} px", picture.lanes.len()));
         }
-        // The ring of a selected event is higher than a low strip's margin.
+        // The ring around a selected event is taller than the margin of a short strip, so it may be clipped.
         let is_ring = |what: &String| what.starts_with("event") && view.selected_event().is_some();
         let is_cut_off = |what: &String| what.ends_with("is outside") && !is_ring(what);
         wrong.extend(

@@ -1,4 +1,5 @@
-//! The sentence above the picture: a step's caption is true of the run on screen, and a stepped event is told briefly.
+//! Tests of the caption above the diagram. A lesson step's caption must be true of the run on screen, and
+//! events must be described briefly when single-stepping.
 
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
@@ -18,7 +19,7 @@ use super::walk::{Sight, Visit, Walked};
 use crate::instruments::{asked, solved};
 use crate::players::learner::{answered, wait};
 
-/// How many turns of a run are stepped through.
+/// Maximum number of simulation turns to single-step through in each run.
 const MAX_TURNS: usize = 400;
 
 fn guide(model: &mut Model, msgs: &[LessonMsg]) {
@@ -28,23 +29,25 @@ fn guide(model: &mut Model, msgs: &[LessonMsg]) {
     }
 }
 
-/// What a model shows, and where in which run it stands.
+/// A snapshot of the displayed caption, together with the run and the position at which it is shown.
 struct Screen {
     caption: Caption,
     spec: RunSpec,
     position: Position,
     has_ended: bool,
-    /// Whether no caption of the step may be shown.
+    /// Whether the step's captions must be hidden, because its question is unanswered or the learner's fix
+    /// was refuted.
     is_withheld: bool,
     is_miss: bool,
-    /// Whether an event that the step's `harm` names has happened.
+    /// Whether a failure event listed in the lesson step's `harm` lines has occurred.
     has_harm: bool,
-    /// How many of the switches in sight are off.
+    /// Number of visible assumption switches that are off, each of which enables a fault.
     switches_off: usize,
 }
 
 impl Screen {
-    /// `None` while a counterexample is narrated instead.
+    /// Takes a snapshot of the model's caption and run. Returns `None` while the explanation of a
+    /// counterexample replaces the caption.
     fn of(model: &Model) -> Option<Self> {
         let is_open = model.guide().asks() && model.guide().phase != Phase::Answered;
         let is_refuted = model.text_to_mend().is_some() && model.shows_search_result();
@@ -69,12 +72,13 @@ fn is_same_run(one: &RunSpec, other: &RunSpec) -> bool {
         && (one.settings() == other.settings() || one.all_settings() == other.all_settings())
 }
 
-/// A run that is made again without the page's session.
+/// An independent replay of a run, which uses its own engine instead of the page's session.
 #[derive(Default)]
 struct Replay(Option<(RunSpec, Engine)>);
 
 impl Replay {
-    /// The run where the screen has it. It goes on from the screen before, if it can.
+    /// Replays the run up to the position recorded in the given `Screen`. Resumes from the previous call if
+    /// possible.
     fn at(&mut self, Screen { spec, position, has_ended, .. }: &Screen) -> &Engine {
         self.0.take_if(|(run, engine)| {
             let is_past = engine.turns() > position.turn || engine.actions_done() > position.actions;
@@ -99,7 +103,8 @@ fn count(trace: &Trace, pick: &Pick) -> f64 {
     trace.events().filter(|&it| is_of_kind(it) && is_there(it) && is_named(it)).count() as f64
 }
 
-/// Whether a condition holds. Claims and counts are evaluated here, and not by [`Fact`].
+/// Returns whether a caption's condition holds in `run`. Claims and event counts are evaluated independently
+/// of the implementation in [`Fact`].
 fn holds<'f>(fact: &Fact, run: &Evidence<'_>, findings: impl Fn() -> &'f [Finding]) -> bool {
     match fact {
         Fact::Claim(id, wanted) => findings().iter().any(|it| {
@@ -114,8 +119,10 @@ fn holds<'f>(fact: &Fact, run: &Evidence<'_>, findings: impl Fn() -> &'f [Findin
     }
 }
 
-/// The place of the step's caption that is on screen, after checking that it is the first whose conditions hold. That of
-/// the goal's `success` never stands over a miss.
+/// Asserts that the displayed caption is the first of `captions` whose conditions hold. Returns its index, or
+/// `None` if no caption applies.
+///
+/// `success` is the index of the goal's success caption, which must not be shown after a failed attempt.
 fn checked(
     screen: &Screen,
     engine: &Engine,
@@ -145,8 +152,9 @@ fn checked_now(model: &Model, captions: &[StepCaption], success: Option<usize>, 
     checked(&screen, Replay::default().at(&screen), captions, success, when)
 }
 
-/// What a learner may do to a step's run: lose one of its first messages, turn a dial to an end, or break an assumption.
-/// Each comes with the move that takes it back in a goal.
+/// Returns changes that a learner can make to a step's run: dropping one of the first messages, setting a
+/// dial to its minimum or maximum, or enabling a fault. Each is a `[change, undo]` pair, where `undo` reverts
+/// the change in a goal step.
 fn changes(model: &Model) -> Vec<[Msg; 2]> {
     let (trace, spec) = (model.trace(), model.spec());
     let settings = spec.all_settings();
@@ -171,7 +179,8 @@ pub fn a_steps_caption_is_on_screen_exactly_while_its_conditions_hold(sight: &Si
     }
 }
 
-/// The same law for the answered step, after each of its [`changes`], and up to 40 turns before its end.
+/// Checks that an answered step shows the caption whose conditions hold, both after each of the learner's
+/// [`changes`] and while rewinding by up to 40 turns.
 pub fn a_steps_caption_follows_changes_and_steps_back(visit: &mut Visit<'_>) {
     let (at, captions) = (visit.at, &visit.at.staging.captions);
     if captions.is_empty() {
@@ -190,7 +199,7 @@ pub fn a_steps_caption_follows_changes_and_steps_back(visit: &mut Visit<'_>) {
         wait(model);
         assert!(matches!(undo, Msg::Network(_)) || !stops_short(model), "{when}: it stops short");
         was_shown |= checked_now(model, captions, success, &when).is_some();
-        // Entering a step previews all its runs, so the way back is first tried without.
+        // Re-entering a step is slow because it previews all its runs, so first try to undo the change.
         let is_back = |model: &Model| state(model) == start && is_same_run(&model.spec(), &run);
         if !is_back(model) && !model.is_by_hand() {
             model.update(if model.guide().kind().is_goal() { undo } else { Msg::Guide(LessonMsg::Again) });
@@ -206,7 +215,7 @@ pub fn a_steps_caption_follows_changes_and_steps_back(visit: &mut Visit<'_>) {
         model.update(Msg::StepBack);
         wait(model);
     }
-    // From the earliest on, so that one replay serves all.
+    // Check the earliest snapshot first, so that a single replay covers all of them.
     let mut replay = Replay::default();
     for screen in screens.iter().rev() {
         let when = format!("back at turn {}", screen.position.turn);
@@ -215,7 +224,8 @@ pub fn a_steps_caption_follows_changes_and_steps_back(visit: &mut Visit<'_>) {
     assert!(was_shown || at.step.moment.is_none(), "no caption was ever shown");
 }
 
-/// What is wrong with the caption, if it tells an event.
+/// Returns the current caption if it describes an event and is not a brief, plain sentence of at most ten
+/// words.
 fn wordy(model: &Model) -> Option<String> {
     let caption = screen::caption(model);
     let text = &caption.text;
@@ -231,7 +241,8 @@ fn wordy(model: &Model) -> Option<String> {
     (!is_brief && !is_told_otherwise).then(|| text.clone())
 }
 
-/// The wordy captions from the start of the model's run.
+/// Single-steps through the run from its start, and returns up to three event captions that are too long or
+/// malformed, each prefixed with `at`.
 fn stepped(model: &mut Model, at: &str) -> Vec<String> {
     let mut failed = BTreeSet::new();
     model.update(Msg::Seek(0));
@@ -253,7 +264,7 @@ fn of_the_course_each_turn_of_each_scene_is_told_in_ten_words() {
     for (nth, scene) in scenes::ALL.iter().enumerate() {
         let mut model = Model::new(scene);
         failed.extend(stepped(&mut model, scene.id));
-        // Another seed, and two faults that differ from scene to scene.
+        // Repeat with another seed and with two faults that vary from scene to scene.
         model.update(Msg::Seed((1_000 + nth).to_string()));
         for fault in [nth, nth / 2 + 5] {
             let all = lightcone::faults::ALL;
@@ -307,7 +318,8 @@ fn a_logs_event_is_told_without_its_payload() {
     }
 }
 
-/// A learner who has answered a lesson of one step on the thruster, with these lines in its `run` block.
+/// Opens a one-step lesson on the `thruster` scene, with `lines` appended to its `run` block, and plays the
+/// step to its end.
 pub(super) fn with_lines(lines: &str) -> Model {
     with_text(&one_step(lines))
 }
@@ -335,7 +347,8 @@ fn an_answered_step_ends_on_its_caption_its_breach_or_its_ring_and_tells_events_
     for (remedy, lines, text, is_red) in [
         ("", "until: the end", "Vega: one command, two burns.", true),
         ("", "until: the end\ncaption if burns-once breaks: {count \"burned\"} burns.", "2 burns.", true),
-        // A claim without a breach only describes the run, and leaves the colour to the picture.
+        // A claim that defines no failure only describes the run, so the caption takes its colour from the
+        // diagram.
         ("", "until: the end\ncaption if sent-again holds: It was retried.", "It was retried.", true),
         (keys, "until: the end\ncaption if sent-again holds: It was retried.", "It was retried.", false),
         (overtaken, "until: the end\ncaption if ends-as-believed breaks: Overtaken.", "Overtaken.", false),

@@ -1,4 +1,5 @@
-//! What a step's text names is drawn, no card changes without its cause in sight, and a goal is solved in the picture.
+//! Checks that a lesson step draws everything it relies on: the nodes that its text mentions, the messages
+//! that change a node's displayed state, and the messages needed to solve its goal.
 
 use lightcone::app::{Msg, Phase, screen};
 use lightcone::base::NodeId;
@@ -9,7 +10,8 @@ use super::walk::{Sight, Visit};
 use crate::players::learner::{network_msg, solve_by_hand, wait};
 use crate::players::pictures::{sizes, staged};
 
-/// The wide stage, unless the step shows a chart or the world instead of lanes.
+/// Returns the step's space-time diagram at desktop size, or `None` if the step shows a chart or the *World*
+/// view instead.
 fn lanes<'s>(sight: &'s Sight<'_>) -> Option<&'s Stage> {
     let has_lanes = screen::charted(sight.model).is_none() && !sight.at.staging.is_world;
     has_lanes.then(|| &sight.wide().stage)
@@ -36,12 +38,13 @@ pub fn the_prose_names_no_node_without_a_card(sight: &Sight<'_>) -> Vec<String> 
 }
 
 pub fn no_row_on_show_changes_by_a_message_that_is_not_drawn(sight: &Sight<'_>) -> Vec<String> {
-    // A step on an instrument shows no cards, and hides messages for its strip.
+    // A step with an instrument shows no node cards, and hides messages to simplify its compact diagram.
     let Some(stage) = lanes(sight).filter(|_| sight.at.staging.instrument.is_none()) else {
         return Vec::new();
     };
     let (model, window) = (sight.model, stage.picture.frame.window);
-    // The event behind the first `seen`, if a node with a card receives a hidden message in it.
+    // Returns the event at index `seen` and its node's card, if the event receives a message that is not
+    // drawn.
     let hidden = |trace: &Trace, seen| {
         let event = trace.events_from(seen).next().filter(|it| trace.kind(*it) == EventKind::Receive)?;
         let message = trace.message(event)?;
@@ -50,7 +53,7 @@ pub fn no_row_on_show_changes_by_a_message_that_is_not_drawn(sight: &Sight<'_>) 
     };
     let (mut engine, mut wrong) = (model.spec().start(), Vec::new());
     while engine.turns() < model.position().turn {
-        // Cards take long to make, and the model's trace tells before which turns they are needed.
+        // Building cards is slow, so use the model's trace to predict the turns that need them.
         let seen = engine.trace().len();
         let before = hidden(model.trace(), seen).map(|_| engine.cards(engine.now()));
         assert!(engine.step().is_ok(), "the run repeats");

@@ -1,4 +1,5 @@
-//! Every commit mark is that of the run. What is committed is worked out here, from a replay's events and the servers' logs.
+//! Checks that log entries are drawn as committed exactly when they are. The expected state is computed
+//! independently, from the events of a replay and the servers' logs.
 
 use lightcone::app::Model;
 use lightcone::base::{EventId, NodeId};
@@ -12,18 +13,18 @@ use super::walk::Sight;
 use crate::instruments::logs::{boxes, commit_marks, index_at};
 use crate::players::pictures::{DESKTOP, shown, texts};
 
-/// A Raft server at the present. Entries come with their indices.
+/// The current state of a Raft server. Each log entry is paired with its index.
 #[derive(Default)]
 struct Replica {
     log: Vec<(usize, Entry)>,
-    /// What it has committed or applied since it last started.
+    /// The entries that this server has committed or applied since it last started, with their log indices.
     applied: Vec<(usize, Entry)>,
     overwritten: Vec<(usize, Entry)>,
 }
 
 struct Run {
     servers: Vec<Replica>,
-    /// What any server has ever committed.
+    /// All entries that any server has ever committed, with their log indices.
     committed: Vec<(usize, Entry)>,
 }
 
@@ -65,14 +66,15 @@ impl Run {
 }
 
 impl Replica {
-    /// The indices of the entries that it has committed, or of the others.
+    /// Returns the log indices of this server's committed entries, or of its uncommitted entries if
+    /// `is_committed` is false.
     fn indices(&self, is_committed: bool) -> Vec<usize> {
         let entries = self.log.iter().filter(|entry| self.applied.contains(entry) == is_committed);
         entries.map(|(index, _)| *index).collect()
     }
 }
 
-/// The differences between what is drawn and what the run says.
+/// Descriptions of the mismatches between the drawing and the simulation state.
 #[derive(Default)]
 struct Differences(Vec<String>);
 
@@ -103,7 +105,7 @@ pub fn every_commit_mark_is_that_of_the_run(sight: &Sight<'_>) -> Vec<String> {
     wrong.0
 }
 
-/// The nodes that an instrument shows, in its order.
+/// Returns the nodes that an instrument shows, in display order.
 fn nodes(instrument: &Instrument) -> impl Iterator<Item = NodeId> {
     instrument.targets.iter().filter_map(|target| match target.action {
         Action::Node(node) => Some(node),
@@ -123,7 +125,8 @@ fn on_cards(model: &Model, run: &Run, wrong: &mut Differences) {
     }
 }
 
-/// A program's own log, whose memory lists the committed entries.
+/// Checks the entries drawn as committed for a sandbox program that implements its own log. `label` names the
+/// state field that lists its committed entries.
 fn in_lists(model: &Model, label: &str, wrong: &mut Differences) {
     let instrument = shown(model, DESKTOP);
     for node in nodes(&instrument) {
@@ -159,10 +162,11 @@ fn in_logs(model: &Model, run: &Run, wrong: &mut Differences) {
     wrong.compare("entries struck out in red", &red.count(), &lost);
 }
 
-/// A cell of `cluster`: its command, and whether it is solid.
+/// A log entry as drawn in the `cluster` view: its command, and whether it has the solid outline of a
+/// committed entry.
 type Cell = (String, bool);
 
-/// A server's log in `cluster`.
+/// One server's log as drawn in the `cluster` view.
 #[derive(Default)]
 struct Shelf {
     slots: usize,
@@ -195,7 +199,10 @@ fn shelves(instrument: &Instrument) -> Vec<Shelf> {
     all
 }
 
-/// The shelves end where the longest log ends, so no entry that commits earlier ones is left out.
+/// Compares the logs and replica counts drawn in the `cluster` view with the run.
+///
+/// The visible range must extend to the end of the longest log, so that an entry that commits earlier ones is
+/// never hidden.
 fn in_cluster(model: &Model, run: &Run, wrong: &mut Differences) {
     let instrument = shown(model, DESKTOP);
     let servers =

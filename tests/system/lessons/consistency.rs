@@ -1,4 +1,5 @@
-//! What the lessons on consistency rest on: answers in a matrix, and scissors on some messages only.
+//! Tests of two features that the consistency lessons use: answer choices arranged in a matrix, and
+//! restricting which messages the learner can drop.
 
 use lightcone::app::lesson_file;
 use lightcone::app::paper::{self, Print};

@@ -1,4 +1,5 @@
-//! A summary with `ends on`: its picture, its progress, its print, its mistakes, and its card in a recap.
+//! Tests of the `ends on` key, which makes a lesson's summary show the diagram of an earlier step. Covers
+//! rendering, progress, printing, lint errors and recap pages.
 
 use lightcone::app::paper::{self, Print, Task};
 use lightcone::app::recap::{self, Section};
@@ -9,7 +10,8 @@ use super::walk::Walked;
 
 const SIZE: (f64, f64) = (760.0, 480.0);
 
-/// A question, a goal, a step on another scene and a figure, with room for the summary's last line.
+/// A test lesson with a question, a goal, a figure and a step on another scene. `LAST` is a placeholder for
+/// the last line of its summary.
 const LESSON: &str = r#"# Burns
 
 scene: thruster
@@ -87,7 +89,7 @@ fn at(lesson: &StagedLesson, step: usize, is_calm: bool) -> Model {
     model
 }
 
-/// The step as a lecture leaves it.
+/// Opens a lesson step and reveals its answer, as a lecturer would.
 fn answered(lesson: &StagedLesson, step: usize) -> Model {
     let mut model = at(lesson, step, true);
     if model.guide().phase != Phase::Answered {

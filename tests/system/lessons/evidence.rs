@@ -1,4 +1,5 @@
-//! What a step's words claim is in its picture, and what a press does can be seen.
+//! Tests that a lesson step's diagram shows what its text claims, and that the learner's actions have a
+//! visible effect.
 
 use lightcone::app::beats::BeatMsg;
 use lightcone::app::{HandMsg, LessonMsg, Model, Msg, Phase, screen};
@@ -33,7 +34,7 @@ fn the_leader_of_the_starting_term_has_its_votes() {
         Vec::from_iter(shown(&model, DESKTOP).twin.rows.iter().map(|row| row[3].clone()))
     };
     let (none, own, cygnus) = ("no vote", "voted for itself", "voted for Cygnus");
-    // As in the paper's Figure 8 (b).
+    // As in Figure 8(b) of the Raft paper.
     assert_eq!(votes("raft-commit", "majority"), [none, none, cygnus, cygnus, own]);
     assert_eq!(votes("raft-votes", "longer-wins"), [none, own, "voted for Lyra"]);
     assert_eq!(votes("raft-votes", "figure-7"), [cygnus, cygnus, cygnus, none, own, cygnus, cygnus]);
@@ -106,7 +107,7 @@ fn the_write_back_is_drawn_at_its_replica() {
     let model = solved("promises", "write-back");
     assert!(screen::caption(&model).text.starts_with("Bob himself gave Lyra and Orion the 1"));
     let drawn = words(&model, "");
-    // Two are Alice's lost ones, and two are Bob's.
+    // Two of these messages are Alice's lost writes, and two are Bob's write-backs.
     assert_eq!(drawn.iter().filter(|text| *text == "Write 1").count(), 4, "{drawn:?}");
 }
 

@@ -1,6 +1,7 @@
-//! A wrong answer and the right one face the same faults, unless the fault is the answer.
+//! Checks that wrong answers are simulated with the same faults as the correct answer, unless the question
+//! asks the learner to choose a fault.
 //!
-//! Whether those are the faults that the question's words name is left to a reader.
+//! This does not check that the faults match the wording of the question, which needs a manual review.
 
 use std::collections::BTreeMap;
 
@@ -9,10 +10,11 @@ use lightcone::base::TrueTime;
 
 use super::walk::{Sight, Stop};
 
-/// The lessons and steps that ask which fault does the harm.
+/// Prefixes of the `lesson/step` IDs that ask which fault causes a failure. Their answers may be simulated
+/// with different faults.
 const FAULT_IS_THE_ANSWER: [&str; 3] = ["code-review/", "code-reading/power-cut", "telemetry/mss-23"];
 
-/// The faults of a run so far, each with its beginning.
+/// The faults that have occurred in a run so far, as a map from description to start time.
 #[derive(Default)]
 struct Faults(BTreeMap<String, TrueTime>);
 
@@ -37,7 +39,8 @@ impl Faults {
     }
 }
 
-/// A wrong answer's run may end before a fault that the right one goes on to face.
+/// Reports the faults that differ between the runs of a wrong answer and the correct answer. Faults that
+/// start after the wrong answer's run has ended are ignored.
 pub fn a_wrong_answer_faces_the_faults_of_the_right_one(sight: &Sight<'_>) -> Vec<String> {
     let (at, now) = (sight.at, sight.model.shown_now());
     let address = format!("{}/{}", at.lesson.topic.id, at.id());

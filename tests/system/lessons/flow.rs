@@ -1,4 +1,5 @@
-//! How every step plays: its beats, its reveal, a wrong answer, a second visit, and the controls of its goal.
+//! Checks the interaction flow of every lesson step: its introductory animations (beats), revealing the
+//! answer, answering wrongly, revisiting the step, and the controls that solve its goal.
 
 use std::collections::BTreeMap;
 
@@ -19,12 +20,13 @@ fn guide(model: &mut Model, msgs: &[LessonMsg]) {
     msgs.iter().for_each(|msg| model.update(Msg::Guide(*msg)));
 }
 
-/// The step's moment, if it is a goal and no mend.
+/// Returns the lesson step's run configuration if the step has a goal that is solved without editing code.
 fn goal(at: At<'_>) -> Option<&Moment> {
     Some(at.moment()).filter(|moment| moment.solution.is_some() && moment.own_mend().is_none())
 }
 
-/// Watches a playback to its end, and says what is wrong with it.
+/// Runs the playback to its end. Returns an error message if the time axis moves or the playback lasts more
+/// than ten seconds.
 fn watch(model: &mut Model) -> Option<String> {
     let axis = |model: &Model| model.lesson_view(SIZES[0].0, false).window;
     let first = axis(model);
@@ -62,7 +64,7 @@ pub fn next_after_a_wrong_answer_records_and_shows_what_the_right_one_does(visit
     let at = visit.at;
     let Some((wrong, right)) = at.choice(false).zip(at.choice(true)) else { return };
     let has_point = |model: &Model| model.guide().progress.has_point(model.lesson_id(), at.id());
-    // A host page is told the choice and the phase.
+    // Compare the choice and the phase too, because they are reported to an embedding page.
     let result = |model: &Model| {
         let (guide, run) = (model.guide(), model.spec());
         let shown = (run.settings().clone(), run.tape, model.position(), guide.told.result.clone());
@@ -93,7 +95,8 @@ pub fn next_after_a_wrong_answer_records_and_shows_what_the_right_one_does(visit
     assert_eq!(seen(model), before);
 }
 
-/// Counts the steps whose wrong answer has a run to play.
+/// Checks that pressing *Next* during the playback of a wrong answer skips to its result and awards the
+/// point. Only steps that have such a playback are counted as checked.
 fn next_earns_the_point_while_the_run_still_plays(visit: &mut Visit<'_>, wrong: usize) {
     let at = visit.at;
     let has_point = |model: &Model| model.guide().progress.has_point(model.lesson_id(), at.id());
@@ -124,7 +127,7 @@ fn next_earns_the_point_while_the_run_still_plays(visit: &mut Visit<'_>, wrong: 
 
 pub fn a_step_that_is_visited_again_is_as_it_was_left(visit: &mut Visit<'_>) {
     let (at, wrong, staged) = (visit.at, visit.at.choice(false), &visit.at.lesson.staged);
-    // The page's editor keeps the text of a mend.
+    // Skip code-fixing steps, whose program is stored by the page's editor.
     if staged.kind(at.place) == StepKind::Mend {
         return;
     }
@@ -206,14 +209,16 @@ pub fn a_goal_by_hand_preselects_no_node_and_a_tap_acts(visit: &mut Visit<'_>) -
     (model.spec().tape == moment.run.tape).then(|| "a tap does nothing".to_owned())
 }
 
-/// A slider's dial, and up to twenty of its positions, each with whether it solves the goal; or why it has none.
+/// The result of sampling a slider: its dial's name and up to twenty `(value, solves the goal)` pairs, or the
+/// reason why it cannot be sampled.
 type Travel = Result<(String, Vec<(i64, bool)>), String>;
 
-/// The travels that have been tried, by the places of their steps.
+/// A cache of slider sampling results, keyed by lesson step index.
 #[derive(Default)]
 struct Travels(BTreeMap<usize, Option<Travel>>);
 
-/// The travel of the slider that solves a goal, as the step asks.
+/// Samples the slider that solves the step's goal, over the range that the step offers, and caches the
+/// result. Returns `None` if the step has no such slider.
 pub fn travel(sight: &Sight<'_>) -> Option<Travel> {
     sight
         .at
