@@ -76,7 +76,7 @@ fn report(failed: &[String]) {
 }
 
 #[test]
-fn every_scene_has_a_lesson_and_every_lesson_stands_in_the_syllabus() {
+fn every_scene_has_a_lesson_and_every_lesson_is_in_the_syllabus() {
     let files = std::fs::read_dir("www/lessons").expect("the lessons").count();
     assert_eq!(
         files,
@@ -89,7 +89,7 @@ fn every_scene_has_a_lesson_and_every_lesson_stands_in_the_syllabus() {
 }
 
 #[test]
-fn of_the_course_the_right_answer_is_not_told_by_its_place_or_its_length() {
+fn of_the_course_correct_answers_cannot_be_guessed_from_position_or_length() {
     let (mut asked, mut first, mut last, mut longest) = (0, 0, 0, 0);
     for (_, StagedLesson { lesson, .. }) in staged_lessons() {
         for step in lesson.steps.iter().filter(|step| !step.choices.is_empty()) {
@@ -121,7 +121,7 @@ fn every_lesson_passes_the_linter_without_a_warning() {
 }
 
 #[test]
-fn of_the_course_every_label_and_effect_of_a_lesson_stands_in_the_catalogue() {
+fn of_the_course_label_catalogue_matches_the_labels_in_use() {
     let mut words = BTreeSet::new();
     // Include the released lessons, because teachers keep copies of them.
     let editions = [
@@ -186,7 +186,7 @@ fn of_the_course_every_label_and_effect_of_a_lesson_stands_in_the_catalogue() {
 }
 
 #[test]
-fn each_step_shows_what_it_did() {
+fn lesson_transcripts_match_the_golden_files() {
     for (topic, staged) in staged_lessons() {
         let mut told = format!("{}\n", staged.lesson.title);
         for (id, step) in staged.ids.all().iter().zip(staged.staged_steps()) {

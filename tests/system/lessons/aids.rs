@@ -86,7 +86,7 @@ fn bars(model: &Model) -> Vec<(&'static str, [i64; 3])> {
 }
 
 #[test]
-fn a_fuse_burns_down_or_is_put_out_and_tells_nothing_ahead() {
+fn timeout_bar_shows_expiry_or_cancellation_only_once_it_happens() {
     let mut model = opened(&[FUSE]);
     assert_eq!(bars(&model), [("burnt", [1_000, 3_000, 3_000]), ("put-out", [3_000, 3_200, 5_000])]);
     assert!(staged(&model, DESKTOP).picture.description.contains("Kourou's timeout of 2 s has run out."));
@@ -98,7 +98,7 @@ fn a_fuse_burns_down_or_is_put_out_and_tells_nothing_ahead() {
 }
 
 #[test]
-fn the_tip_follows_a_drag_if_the_step_offers_its_dial() {
+fn timeout_bar_is_draggable_only_if_the_step_offers_its_dial() {
     let mut model = opened(&[FUSE]);
     let stage = staged(&model, DESKTOP);
     let (handle, frame) = (&handles(&stage)[0], stage.picture.frame);
@@ -108,7 +108,7 @@ fn the_tip_follows_a_drag_if_the_step_offers_its_dial() {
 }
 
 #[test]
-fn an_outcome_judges_an_excess_at_once_and_the_rest_at_the_end() {
+fn outcome_flags_excess_immediately_and_other_results_at_the_end() {
     let mut model = opened(&[BURNS]);
     for (millis, says) in [(3_100, "2 burns ✕ too far"), (2_000, "1 burn"), (1_000, "0 burns")] {
         look_at(&mut model, millis);
@@ -136,7 +136,7 @@ fn every_icon_marks_its_events_and_a_lost_message_leaves_an_outline() {
 }
 
 #[test]
-fn a_satellite_stands_below_on_or_beyond_its_orbit() {
+fn satellite_icon_shows_undershoot_or_overshoot_of_the_target_orbit() {
     // Vega fires its thruster twice.
     for (target, side) in [(3, -1), (2, 0), (1, 1)] {
         let line = format!("outcome: burns = count \"burned\" at S; icon = satellite; should be = {target}");
@@ -153,14 +153,14 @@ fn a_satellite_stands_below_on_or_beyond_its_orbit() {
 }
 
 #[test]
-fn a_fuse_s_dial_is_offered_only_after_the_answer() {
+fn timeout_dial_is_offered_only_after_answering() {
     let controls = |model: Model| screen::step(&model).expect("a step").controls;
     assert!(controls(asked("2acc4a78/thruster", "retry")).is_empty());
     assert_eq!(controls(solved("2acc4a78/thruster", "retry")), ["thruster.timeout"]);
 }
 
 #[test]
-fn twins_stand_at_one_instant_and_share_dials_and_acts() {
+fn compared_runs_share_the_current_time_dials_and_interventions() {
     let mut model = opened(&[TWINS, BURNS, FUSE]);
     assert_eq!(beside_twins(&model), "1 burn ✓ on target 2 burns ✕ too far");
     look_at(&mut model, 2_000);
@@ -179,7 +179,7 @@ fn twins_stand_at_one_instant_and_share_dials_and_acts() {
 }
 
 #[test]
-fn a_goal_is_judged_in_the_twin_of_the_learners_run() {
+fn goal_can_be_checked_against_the_comparison_run() {
     let mut model = opened(&[
         "set: thruster.lost = command-1\ntwin: Command lost\ntwin with thruster.lost = answer-1: Answer lost",
         "shows: count \"burned\" at S = 1 in the twin\nsolved by: thruster.remedy = keys-in-one-step",
@@ -192,7 +192,7 @@ fn a_goal_is_judged_in_the_twin_of_the_learners_run() {
 }
 
 #[test]
-fn in_a_small_picture_twins_take_turns_and_keep_both_outcomes() {
+fn small_screen_shows_one_compared_run_at_a_time_with_both_outcomes() {
     let (mut model, small) = (opened(&[TWINS, BURNS, FUSE]), (378.0, 300.0));
     let said = |model: &Model, size, wanted: &str| {
         texts(&shown(model, size).drawing, "").iter().filter(|(text, _)| text == wanted).count()
@@ -213,7 +213,7 @@ fn in_a_small_picture_twins_take_turns_and_keep_both_outcomes() {
 }
 
 #[test]
-fn paper_and_the_text_twin_have_both_runs_and_a_nodes_view_has_one() {
+fn print_and_text_alternative_show_both_runs_but_node_view_shows_one() {
     let printed = |lines: &[&str]| paper::step(&lesson(lines), 0, Print::Key).expect("a step").picture;
     let both = printed(&[TWINS, BURNS, FUSE]);
     for text in [">Command lost<", ">Answer lost<", ">✓ on target<", ">✕ too far<", ">timeout 2 s<"] {
@@ -227,7 +227,7 @@ fn paper_and_the_text_twin_have_both_runs_and_a_nodes_view_has_one() {
 }
 
 #[test]
-fn a_translation_may_change_only_the_words() {
+fn translation_may_change_only_display_text() {
     let original = [TWINS, BURNS, FUSE].join("\n");
     let aids = |text: &str| lesson(&[text]).staging.remove(0).aids;
     for (from, to, is_allowed) in [
@@ -243,7 +243,7 @@ fn a_translation_may_change_only_the_words() {
 }
 
 #[test]
-fn the_linter_names_each_mistake_at_its_line() {
+fn linter_reports_each_error_at_its_line() {
     assert_eq!(lesson_file::lint("own.md", &file(&[TWINS, BURNS, FUSE])).problems.len(), 0);
     for (lines, why) in [
         ("fuse: soon", "is no fuse"),
@@ -306,7 +306,7 @@ fn count_of(drawing: &Drawing, class: &str) -> usize {
 }
 
 #[test]
-fn ribbons_split_the_wait_into_travel_and_bytes() {
+fn ribbons_separate_latency_from_transmission_time() {
     let drawing = shown(&solved("batch", "one-message"), DESKTOP).drawing;
     assert_eq!(count_of(&drawing, "ribbon"), 2 * 12 + 2);
     // One run makes twelve 200 ms round trips and the other makes one. The 1,022-byte reply alone takes 852
@@ -320,14 +320,14 @@ fn ribbons_split_the_wait_into_travel_and_bytes() {
 }
 
 #[test]
-fn both_twins_have_the_deadline_and_arrivals_have_knobs_only_where_a_drag_is_asked_for() {
+fn both_runs_show_the_deadline_and_only_drag_goals_show_arrival_handles() {
     assert_eq!(count_of(&shown(&asked("2acc4a78/fallacies", "lost-or-slow"), PHONE).drawing, "deadline"), 2);
     let knobs = |step| count_of(&staged(&asked("2acc4a78/fallacies", step), DESKTOP).draw(), "arrival-grip");
     assert_eq!(["spare-copy", "break"].map(knobs), [4, 0]);
 }
 
 #[test]
-fn a_tapped_message_is_never_under_way_in_the_replay() {
+fn dropped_message_is_never_in_flight_during_the_replay() {
     let (mut model, mut frames) = (asked("2acc4a78/fallacies", "break"), 0);
     let goods = model.trace().message_ref(MessageId(3), 0);
     model.update(Msg::Guide(LessonMsg::Calm(false)));
@@ -341,7 +341,7 @@ fn a_tapped_message_is_never_under_way_in_the_replay() {
 }
 
 #[test]
-fn a_switch_marks_its_victim_before_the_goal_is_reached() {
+fn enabling_a_fault_marks_the_affected_node_before_the_goal_is_reached() {
     let mut model = asked("fallacies", "two-faults");
     let victims = |model: &Model| {
         let cards = model.world(&model.world_view(DESKTOP)).cards.into_iter();

@@ -57,7 +57,7 @@ pub fn at_an_answer_the_run_reaches_the_cards(sight: &Sight<'_>) -> Vec<String> 
 }
 
 #[test]
-fn the_scale_holds_still_from_the_question_to_the_answer() {
+fn time_scale_is_constant_while_the_answer_plays() {
     let mut model = at_step("answer-first", "cut-link");
     model.update(Msg::Guide(LessonMsg::Calm(false)));
     model.update(Msg::Guide(LessonMsg::Choose(1)));
@@ -73,7 +73,7 @@ fn the_scale_holds_still_from_the_question_to_the_answer() {
 }
 
 #[test]
-fn a_goal_has_room_for_its_drag_and_keeps_its_scale() {
+fn dragged_message_stays_in_view_without_rescaling() {
     let mut model = at_step("answer-first", "by-hand");
     let moment = model.present_moment().expect("a run").clone();
     let Act::Delay(name, by) = moment.solving_actions()[0].act else { panic!("a delay solves it") };
@@ -176,7 +176,7 @@ pub fn lanes_keep_their_order_and_none_with_an_event_is_left_out(sight: &Sight<'
 }
 
 #[test]
-fn a_row_that_stays_empty_is_left_out_and_tells_no_answer() {
+fn empty_card_row_is_hidden_so_that_it_does_not_reveal_the_answer() {
     let holding = |model: &Model| {
         let cards = staged(model, SIZES[0].0).cards.into_iter();
         let holding = cards.filter(|card| card.rows().iter().any(|row| row.label == "held back"));

@@ -259,7 +259,7 @@ fn stepped(model: &mut Model, at: &str) -> Vec<String> {
 }
 
 #[test]
-fn of_the_course_each_turn_of_each_scene_is_told_in_ten_words() {
+fn of_the_course_event_captions_have_at_most_ten_words() {
     let mut failed = Vec::new();
     for (nth, scene) in scenes::ALL.iter().enumerate() {
         let mut model = Model::new(scene);
@@ -295,7 +295,7 @@ fn of_log(bytes: &[u8]) -> Option<Model> {
 }
 
 #[test]
-fn a_logs_event_is_told_without_its_payload() {
+fn captions_of_imported_events_omit_the_payload() {
     let (mut failed, mut read) = (Vec::new(), 0);
     for file in std::fs::read_dir("tests/logs").expect("the samples") {
         let path = file.expect("a file").path();
@@ -340,7 +340,7 @@ pub(super) fn one_step(lines: &str) -> String {
 }
 
 #[test]
-fn an_answered_step_ends_on_its_caption_its_breach_or_its_ring_and_tells_events_only_when_stepped() {
+fn answered_step_shows_its_result_caption_until_single_stepped() {
     let keys = "set: thruster.remedy = keys, in one step\n";
     let overtaken = "set: thruster.commands = 3; thruster.remedy = set, not add; thruster.lost = nothing\n\
                      set: delay send \"burn 2\" at G by 1.4 s\n";
@@ -365,7 +365,7 @@ fn an_answered_step_ends_on_its_caption_its_breach_or_its_ring_and_tells_events_
 }
 
 #[test]
-fn a_caption_about_harm_that_was_avoided_is_not_red_beside_another_breach() {
+fn caption_about_a_satisfied_claim_is_not_red_when_another_is_violated() {
     for (condition, is_red) in [("pays-once holds", false), ("count send > 0", true)] {
         let caption = screen::caption(&with_text(&format!(
             "# Own\n\nscene: fallacies\n\n## Look {{#look}}\n\n```run\nset: drop send \"goods 2\" at shop\n\
@@ -376,7 +376,7 @@ fn a_caption_about_harm_that_was_avoided_is_not_red_beside_another_breach() {
 }
 
 #[test]
-fn the_linter_refuses_other_runs_and_warns_of_a_caption_that_is_never_shown_or_too_long() {
+fn linter_reports_invalid_unreachable_and_overlong_captions() {
     let long = format!("caption if burns-once breaks: {}", "word ".repeat(19));
     for (line, says) in [
         ("caption if burns-once holds if thruster.lost = nothing: No.", "is about another run"),
@@ -404,7 +404,7 @@ fn the_linter_refuses_other_runs_and_warns_of_a_caption_that_is_never_shown_or_t
 }
 
 #[test]
-fn a_caption_waits_for_the_answer_although_its_conditions_hold() {
+fn caption_is_hidden_until_answered_even_if_its_conditions_hold() {
     let mut model = asked("thruster", "silence");
     let due = screen::caption(&solved("thruster", "silence")).text;
     assert_eq!(due, "Two worlds, and Kourou's line is the same in both.");
@@ -423,7 +423,7 @@ fn a_caption_waits_for_the_answer_although_its_conditions_hold() {
 }
 
 #[test]
-fn a_caption_stays_while_a_dial_is_dragged_over_a_long_run() {
+fn caption_stays_visible_while_a_long_run_is_recomputed() {
     let turns = |scene: &&'static scenes::Scene| {
         scenes::lesson::Until::End.reach(&RunSpec::of(scene)).map(|it| it.engine.turns())
     };

@@ -9,7 +9,7 @@ use crate::instruments::{DESKTOP, asked, shown};
 use crate::players::learner::{lesson, lesson_path, place};
 
 #[test]
-fn a_matrix_is_printed_with_its_headings_and_only_the_key_marks_a_cell() {
+fn printed_matrix_has_headings_and_only_the_answer_key_marks_a_cell() {
     let (staged, step) = (lesson("two-questions"), place("two-questions", "place"));
     for (print, marked) in [(Print::Worksheet, None), (Print::Key, Some(1))] {
         let printed = paper::step(&staged, step, print).expect("a step");
@@ -22,7 +22,7 @@ fn a_matrix_is_printed_with_its_headings_and_only_the_key_marks_a_cell() {
 }
 
 #[test]
-fn the_linter_reports_a_matrix_without_headings_or_with_other_cells_than_answers() {
+fn linter_reports_a_matrix_with_missing_headings_or_the_wrong_size() {
     let text = std::fs::read_to_string(lesson_path("two-questions")).expect("a lesson");
     let line = text.lines().find(|line| line.starts_with("matrix:")).expect("a matrix");
     for (wrong, said) in [
@@ -37,7 +37,7 @@ fn the_linter_reports_a_matrix_without_headings_or_with_other_cells_than_answers
 }
 
 #[test]
-fn only_messages_between_replicas_can_be_lost_to_leave_bob_without_an_answer() {
+fn cut_off_step_allows_dropping_only_messages_between_replicas() {
     let model = asked("two-questions", "cut-off");
     let trace = model.trace();
     let losses = shown(&model, DESKTOP).targets.into_iter().filter_map(|target| match target.action {

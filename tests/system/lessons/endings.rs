@@ -103,7 +103,7 @@ fn seen(model: &Model) -> (String, String) {
 }
 
 #[test]
-fn an_ending_shows_the_answered_picture_whichever_way_it_is_reached() {
+fn summary_shows_the_answered_diagram_however_it_is_reached() {
     for (place, id) in ["ask", "mend", "letters"].map(|id| (lesson("").ids.place(id).expect(id), id)) {
         let lesson = lesson(&format!("ends on: {id}"));
         let wanted = seen(&answered(&lesson, place));
@@ -121,13 +121,13 @@ fn an_ending_shows_the_answered_picture_whichever_way_it_is_reached() {
 }
 
 #[test]
-fn an_ending_shows_a_figure() {
+fn summary_can_show_an_earlier_figure() {
     let lesson = lesson("ends on: figure");
     assert_eq!(seen(&at(&lesson, SUMMARY, true)).1, seen(&answered(&lesson, 2)).1);
 }
 
 #[test]
-fn an_ending_gives_no_credit_and_leaves_the_step_open() {
+fn summary_does_not_complete_the_step_that_it_shows() {
     for (place, id) in ["ask", "mend"].into_iter().enumerate() {
         let mut model = at(&lesson(&format!("ends on: {id}")), SUMMARY, false);
         let progress = &model.guide().progress;
@@ -141,7 +141,7 @@ fn an_ending_gives_no_credit_and_leaves_the_step_open() {
 }
 
 #[test]
-fn only_an_ending_folds_its_card_and_paper_unfolds_or_hides_it() {
+fn ends_on_collapses_the_summary_card_and_print_expands_or_hides_it() {
     let (plain, ending) = (lesson(""), lesson("ends on: ask"));
     assert!(!plain.lesson.steps[SUMMARY].text.contains(FOLD));
     assert_eq!(at(&plain, SUMMARY, true).scene().id, "crossed-letters");
@@ -153,7 +153,7 @@ fn only_an_ending_folds_its_card_and_paper_unfolds_or_hides_it() {
 }
 
 #[test]
-fn the_linter_reports_an_ending_on_no_earlier_picture() {
+fn linter_requires_ends_on_to_name_an_earlier_step_with_a_diagram() {
     let line = LESSON.lines().position(|line| line == "LAST").expect("a line") + 1;
     let said = |text: &str| lesson_file::lint("burns.md", text).to_string();
     for id in ["nothing", "summary", ""] {
@@ -172,7 +172,7 @@ fn the_linter_reports_an_ending_on_no_earlier_picture() {
 }
 
 #[test]
-fn only_the_summary_shows_its_board_and_the_linter_reports_an_unknown_one() {
+fn settings_table_appears_only_in_the_summary_and_must_exist() {
     let lesson = crate::course::lesson("2acc4a78/two-questions");
     let board = |step| screen::board(&at(&lesson, step, true)).map(|view| view.board);
     assert_eq!([0, lesson.staging.len() - 1].map(board), [None, Some("choices")]);
@@ -196,7 +196,7 @@ pub fn every_lesson_ends_on_the_run_and_caption_of_its_step(lesson: &Walked) -> 
 }
 
 #[test]
-fn a_recap_has_a_lessons_picture_and_sentence() {
+fn recap_shows_the_final_diagram_and_summary_of_a_lesson() {
     let lesson = lesson("ends on: mend");
     let ending = recap::Ending::of(lesson.clone());
     assert_eq!(ending.sentence(), "<p>A retry can repeat an effect.</p>");
@@ -204,7 +204,7 @@ fn a_recap_has_a_lessons_picture_and_sentence() {
 }
 
 #[test]
-fn a_recap_without_pictures_is_prose() {
+fn recap_text_outside_pictures_blocks_is_parsed_as_prose() {
     let plain = "# Zeit\n\n- [Uhren](#stopwatch)\n\n```\ncode\n```\n";
     assert_eq!(recap::read(plain), [Section::Prose(plain.to_owned())]);
     let mixed = recap::read("A\r\n```pictures\r\nntp: When: now?\r\nnone: What?\r\n\r\n```\r\nB");

@@ -27,7 +27,7 @@ fn the_no_op_that_commits_an_old_entry_is_drawn() {
 }
 
 #[test]
-fn the_leader_of_the_starting_term_has_its_votes() {
+fn votes_for_the_initial_leader_are_shown() {
     let votes = |lesson, step| {
         let mut model = asked(lesson, step);
         send(&mut model, Msg::Seek(0));
@@ -43,7 +43,7 @@ fn the_leader_of_the_starting_term_has_its_votes() {
 }
 
 #[test]
-fn a_wrong_tap_plays_out_and_the_next_tap_takes_its_place() {
+fn wrong_tap_shows_its_result_and_the_next_tap_replaces_it() {
     for (lesson, step, result) in [("raft", "elect", "term 2"), ("in-doubt", "freeze", "aborts")] {
         for wrong in [NodeId(1), NodeId(2)] {
             let mut model = asked(lesson, step);
@@ -66,7 +66,7 @@ fn a_wrong_tap_plays_out_and_the_next_tap_takes_its_place() {
 }
 
 #[test]
-fn a_step_by_one_turn_draws_the_message_that_its_caption_names_and_no_caption_outstays_its_instant() {
+fn single_stepping_keeps_the_caption_in_sync_with_the_diagram() {
     let (mut model, mut captions) = (asked("raft", "commit"), Vec::new());
     for _ in 0..20 {
         send(&mut model, Msg::Step);
@@ -84,7 +84,7 @@ fn a_step_by_one_turn_draws_the_message_that_its_caption_names_and_no_caption_ou
 }
 
 #[test]
-fn no_run_plays_behind_a_board_of_searches() {
+fn step_with_a_table_of_searches_does_not_start_playback() {
     let mut model = learner("raft-bugs");
     model.update(Msg::Guide(LessonMsg::Calm(false)));
     model.update(Msg::Guide(LessonMsg::Step(place("raft-bugs", "board"))));
@@ -93,7 +93,7 @@ fn no_run_plays_behind_a_board_of_searches() {
 }
 
 #[test]
-fn a_task_says_that_its_replica_holds_another_value_than_in_the_introduction() {
+fn task_text_explains_that_replicas_differ_from_the_introduction() {
     let mut model = asked("two-questions", "cut-off");
     assert!(!words(&model, "value").contains(&"0".to_owned()));
     let text = &lesson("two-questions").lesson.steps[place("two-questions", "cut-off")].text;
@@ -112,7 +112,7 @@ fn the_write_back_is_drawn_at_its_replica() {
 }
 
 #[test]
-fn goods_that_are_called_slow_travel_far_longer_than_the_order() {
+fn goods_described_as_slow_take_much_longer_than_the_order() {
     let model = solved("2acc4a78/fallacies", "lost-or-slow");
     let trace = model.trace();
     let travel = |word| {
@@ -126,7 +126,7 @@ fn goods_that_are_called_slow_travel_far_longer_than_the_order() {
 }
 
 #[test]
-fn the_outage_that_a_rollback_ends_is_on_the_chart() {
+fn chart_marks_the_release_that_starts_the_outage() {
     let drawn = texts(&shown(&solved("chaos-day", "find-bug"), DESKTOP).drawing, "");
     let labels = ["25 s", "version 2", "30 s"];
     let places = labels.iter().flat_map(|label| drawn.iter().filter(move |(text, _)| text == label));
@@ -145,7 +145,7 @@ fn the_causes_of_silence_are_hidden_until_the_answer() {
 }
 
 #[test]
-fn each_note_bears_its_stamp_and_a_failed_assertion_stands_at_no_note() {
+fn notes_show_timestamps_and_the_failed_assertion_is_in_the_row_header() {
     let model = solved("frozen/constellation", "crash");
     assert!(screen::caption(&model).text.starts_with("The stamps are 1, 1, 2, 3."));
     assert_eq!(words(&model, "log-stamp"), ["stamp 1", "stamp 1", "stamp 2", "stamp 3"].repeat(3));
