@@ -1,4 +1,5 @@
-//! A teacher's own lessons: files of any name, figures, the course's list, and the linter.
+//! Tests lessons written by teachers: arbitrary file names, figures, the course's lesson list, and the
+//! linter.
 
 use lightcone::app::screen::{self, Next};
 use lightcone::app::{LessonMsg, Model, Msg, Phase, figure, lesson_file};
@@ -9,7 +10,8 @@ use lightcone::scenes::lesson::{Outline, decode, id_of};
 const RETRIES: &str = include_str!("../../examples/retries.md");
 const RUMOUR: &str = include_str!("../../examples/rumour.md");
 
-/// A learner who wants no motion, in a lesson that was opened from another.
+/// Returns a model with reduced motion that has switched from the opening lesson to the lesson in `text`.
+/// `name` is the lesson's file name.
 fn opened(name: &str, text: &str) -> Model {
     let mut model = Model::new(scenes::OPENING);
     model.update(Msg::Guide(LessonMsg::Show(true)));
@@ -25,7 +27,8 @@ fn answer(model: &mut Model, nth: usize) {
     model.update(Msg::Guide(LessonMsg::Commit));
 }
 
-/// Asserts that a lesson with one change has a problem that begins so.
+/// Replaces the first `from` in `lesson` with `to`, and asserts that the linter reports a problem starting
+/// with `wanted`.
 #[track_caller]
 fn finds(lesson: &str, from: &str, to: &str, wanted: &str) {
     assert!(lesson.contains(from), "{from}");
@@ -121,7 +124,7 @@ fn the_linter_says_by_line_where_the_marked_answer_is_not_what_the_run_shows() {
     let false_fact = "line 17: error: the marked answer is not what the run shows: `count \"burned 1\" at Vega = 1` is false; it measures 2";
     finds(&moved, "**Twice**", "Twice", false_fact);
     finds(&moved, "**Twice**", "Twice", "line 9: error: the run shows answer 2, but answer 1 is marked");
-    // Where the answers are numbers, a plain `shows` tells them apart too.
+    // If the choices are numbers, a `shows` line without an answer number also identifies the correct one.
     let plain = moved.replace("shows 1: count \"burned 1\" at Vega = 1\nshows 2:", "shows:");
     finds(&plain, "**Twice**", "Twice", "line 9: error: the run shows answer 2");
     finds(&RUMOUR.replace("- Yes", "- **Yes**"), "**No**", "No", "line 13: error: the run shows answer 2");
@@ -182,7 +185,8 @@ fn the_linter_says_by_line_what_is_wrong_with_a_run_a_goal_or_a_figure() {
     finds(RUMOUR, "clock: vector", "shows: calm holds", "line 22: error: a figure has no claims");
 }
 
-/// A question whose marked answer is false, and true only of a label that never occurs.
+/// Returns a lesson with one question, whose marked answer is correct only if node C has no event with
+/// `label`.
 fn moving(label: &str) -> String {
     format!(
         "# Moving\n\nscene: addresses\n\n## Do calls fail? {{#fail}}\n\n- **No**\n- Yes\n\n  Why?\n\n```run\nuntil: 10 s\n\
@@ -198,7 +202,7 @@ fn a_label_that_no_run_has_is_reported_and_moves_no_bold() {
     let report = lesson_file::lint("own.md", &rightly_marked).to_string();
     assert!(report.contains(unknown) && !report.contains("the run shows answer"), "{report}");
     finds(&moving("failed call"), "", "", "line 7: error: the run shows answer 2");
-    // Words of other scenes.
+    // A label that belongs to another scene causes only a warning.
     finds(&moving("burned 1"), "", "", "line 14: warning: no event of this lesson is labelled");
     for (from, to, line) in [
         ("{count \"burned 1\" at Vega}", "{count \"burnt 1\" at Vega}", 21),

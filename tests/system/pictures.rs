@@ -1,6 +1,7 @@
-//! Golden pictures of small runs, and what holds for every picture.
+//! Golden-file tests for the diagrams of small runs, and property tests for all diagrams.
 //!
-//! `UPDATE_EXPECT=1 cargo test --test system pictures` writes the golden files anew; they are read in review.
+//! `UPDATE_EXPECT=1 cargo test --test system pictures` regenerates the golden files. Inspect the changes in
+//! review.
 
 pub mod cones;
 mod crowds;
@@ -24,12 +25,12 @@ use lightcone::sim::{Act, Engine, Recording};
 
 use crate::golden;
 
-/// Makes the picture of a run for a view, with Lamport stamps.
+/// Lays out the space-time diagram of a run for `view`, with Lamport timestamps.
 fn picture(engine: &Engine, view: &View) -> Picture {
     with_source(engine, view.drawn_axis(), |source| space_time(source, view))
 }
 
-/// Prepares what a picture of a run is made from.
+/// Builds the diagram `Source` (trace, index and analyses) for a run, and passes it to `then`.
 fn with_source<T>(engine: &Engine, axis: Axis, then: impl FnOnce(&Source<'_>) -> T) -> T {
     let mut index = Index::new();
     index.follow(engine.trace(), axis);
@@ -110,7 +111,7 @@ fn two_branches_one_above_the_other() {
             compared(run("as it was", left), run("with one dropped", right), &comparison)
         })
     });
-    // What is the same stands at the same place along causes.
+    // On the causal axis, events common to both runs are drawn at the same position.
     let kept =
         |name: &str| drawing.layers.iter().flatten().filter(|figure| figure.name.contains(name)).count();
     assert!(kept("only in as it was") > 0, "{}", drawing.description);

@@ -1,4 +1,5 @@
-//! A point of a lane is tinted exactly if it lies in the cone: the drawn shapes, against a search through the trace.
+//! Tests that a point on a lane is tinted if and only if it is in the selected event's causal cone. The drawn
+//! shapes are compared with a reachability search of the trace.
 
 use lightcone::app::picture::PictureCache;
 use lightcone::app::{Model, Msg, Selection};
@@ -9,7 +10,8 @@ use lightcone::sim::Trace;
 
 use super::laws::cases;
 
-/// For each event whether a chain of lanes and messages leads from it to the chosen one, and whether one leads back.
+/// Returns `[past, future]`: for each event, whether it is in the causal past of `chosen`, and whether it is
+/// in the causal future. Both include `chosen` itself.
 fn reachable(trace: &Trace, chosen: EventId) -> [Vec<bool>; 2] {
     let mut last = vec![None; trace.nodes()];
     let causes =
@@ -42,7 +44,9 @@ fn contains(shape: &Shape, at: Point) -> bool {
     }
 }
 
-/// The points of lanes that are tinted wrongly, by the area or the thick stretch, and how many are tinted rightly.
+/// Checks the causal cones of `chosen`, both the shaded areas and the thick lane segments, at sample points
+/// on each lane. Returns an error for each wrongly tinted point, and the number of sample points inside the
+/// cones.
 pub fn faults(
     trace: &Trace,
     chosen: EventId,
@@ -84,7 +88,8 @@ pub fn faults(
     (wrong, tinted)
 }
 
-/// The same on the page's path to the picture of a model, whose selected event is `chosen`.
+/// Checks the causal cones that the page draws for `model`, whose selected event must be `chosen`. Returns
+/// the errors, and the number of sample points inside the cones.
 pub fn faults_on_stage(model: &Model, view: &View, chosen: EventId) -> (Vec<String>, usize) {
     let mut cache = PictureCache::default();
     let stage = cache.stage(model, view, 0.0);
@@ -100,7 +105,7 @@ fn in_random_runs_and_views_a_lane_is_tinted_exactly_in_the_cone() {
     let mut all = 0;
     for case in cases().take(3) {
         case.each(8, |view, picture, _| {
-            // A wall clock that is set back puts the past to both sides of other events.
+            // Skip the wall-clock axis: if a clock is set back, the causal past may not be contiguous on it.
             let Some(chosen) = view.selected_event().filter(|_| view.axis != Axis::Wall) else { return };
             let x = |event| picture.frame.x(super::laws::value(&case, view.axis, event));
             let (wrong, tinted) = faults(case.trace(), chosen, picture, &picture.draw(), &x);

@@ -1,4 +1,5 @@
-//! What holds where there is too much to draw: what is left out is counted, and only what was drawn can be hit.
+//! Tests diagrams that are too dense to draw in full: omitted items are counted, and hit testing finds only
+//! drawn items.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +17,7 @@ fn whatever_is_hit_was_drawn() {
     for case in cases() {
         case.each(6, |view, picture, _| {
             for place in 0..400_u32 {
-                // Points that are spread evenly, by two irrational steps.
+                // Stepping by two irrational numbers spreads the sample points evenly.
                 let share = |step: f64| f64::from(place) * step % 1.0;
                 let at = Point::new(share(0.754_877_7) * view.width, share(0.569_840_3) * view.height);
                 let kind = match picture.hit(at) {
@@ -57,7 +58,7 @@ fn a_message_to_itself_is_hit_along_the_whole_of_its_way() {
     let arrow = picture.arrows.iter().find(|arrow| arrow.via.is_some()).expect("it goes round");
     let via = arrow.via.expect("it has a corner");
     for (from, to) in [(arrow.from, via), (via, arrow.to)] {
-        // Its ends are events, which come first.
+        // Avoid the ends of the arrow, where events take priority in hit testing.
         for share in [0.3, 0.5, 0.7] {
             let hit = picture.hit(from.toward(to, share));
             assert_eq!(hit, Some(Hit::Message(arrow.message, arrow.copy)), "{share} of the way");
@@ -67,7 +68,7 @@ fn a_message_to_itself_is_hit_along_the_whole_of_its_way() {
 
 #[test]
 fn messages_that_are_not_drawn_are_counted() {
-    // So many that most are not even looked at.
+    // Use so many events that the layout skips most messages entirely.
     let case = Case::new(64, 120_000, 9);
     let trace = case.trace();
     let mut samples = 0;
@@ -75,13 +76,14 @@ fn messages_that_are_not_drawn_are_counted() {
         let index = case.index(axis);
         let whole = index.extent(trace);
         for share in [1.0, 0.6, 0.2, 0.01] {
-            // High enough for all lanes.
+            // The view is tall enough to show all lanes.
             let mut view = View::new(1_000.0, 2_000.0);
             view.axis = axis;
             let window = Window::new(whole.from, whole.from + share * whole.length());
             view.window = Some(window);
             let picture = case.picture(&index, &view);
-            // Sent up to the window's end; all windows begin where the run does, so that nothing ends before one.
+            // Count the messages sent by the window's end. Each window starts with the run, so no message
+            // ends before it.
             let is_in = |message: &_| {
                 trace.sent(*message).is_some_and(|sent| value(&case, axis, sent) <= window.to.ceil())
             };
@@ -103,7 +105,7 @@ fn messages_that_are_not_drawn_are_counted() {
                 assert!(shown > 100 && drawn.len() >= shown, "{text}, and {} are", drawn.len());
                 samples += 1;
             }
-            // With lanes out of sight, the rest is a guess, and says so.
+            // With some lanes hidden, the count may be an estimate, and the description must then say so.
             view.lanes = NodeId::first(40).collect();
             let some = case.picture(&index, &view);
             let is_shown = |message: &_| trace.sender(*message).0 < 40 || trace.receiver(*message).0 < 40;

@@ -1,4 +1,5 @@
-//! The geometric check finds what is broken on purpose, and its list only shrinks.
+//! Tests that the layout checker detects deliberately introduced flaws, and that the list of known flaws only
+//! shrinks.
 
 use std::collections::BTreeSet;
 
@@ -13,8 +14,8 @@ use crate::players::flaws::{Flaw, Found, Rules, flaws, hard_to_hit, through_even
 use crate::players::known_flaws::{counted, differences, listed};
 use crate::players::pictures::is_of_path;
 
-/// The lessons' lines in `tests/golden/flaws.txt`, and the sum of the screens' counts. Lower them when the list shrinks, and
-/// never raise them.
+/// Maximum number of known lesson flaws in `tests/golden/flaws.txt`. `MAX_OF_SCREENS` limits the total for
+/// the other screens. Lower both limits when the list shrinks, and never raise them.
 const MAX_LISTED: usize = 34;
 const MAX_OF_SCREENS: usize = 108;
 

@@ -1,6 +1,6 @@
-//! What holds for every picture, on random runs and random views.
+//! Property tests of space-time diagrams, on random runs and random views.
 //!
-//! A failing case names its seed and view, which repeat it.
+//! A failing case prints the seed and the view needed to reproduce it.
 
 use std::collections::BTreeSet;
 
@@ -16,11 +16,11 @@ use lightcone::sim::{Engine, EventKind, Outcome, Trace};
 
 use super::runs;
 
-/// Budget of a frame: see `lightcone::diagram::Drawing::weight`.
+/// Maximum number of line segments drawn per frame. See `lightcone::diagram::Drawing::weight`.
 const MAX_SEGMENTS: usize = 2_000;
 const MAX_AREAS: usize = 3_000;
 
-/// A run with all that pictures of it are made from.
+/// A random test run, with the causal order needed to draw its diagrams.
 pub struct Case {
     pub seed: u64,
     pub engine: Engine,
@@ -57,7 +57,7 @@ impl Case {
         space_time(&source, view)
     }
 
-    /// Calls `check` with pictures of random views.
+    /// Generates `views` random views for each kind of axis, and calls `check` with each resulting diagram.
     #[expect(clippy::print_stderr, reason = "a failure shows the line that repeats it")]
     pub fn each(&self, views: u64, mut check: impl FnMut(&View, &Picture, &Index)) {
         for axis in Axis::ALL.map(|(axis, _)| axis) {
@@ -78,7 +78,7 @@ impl Case {
         let mut view = View::new(400.0 + draw.unit() * 1_200.0, 150.0 + draw.unit() * 700.0);
         if nth > 0 {
             let whole = index.extent(self.trace());
-            // From the whole run down to a thousandth of it.
+            // Zoom in to between the whole run and 1/512 of it.
             let mut length = whole.length();
             for _ in 0..draw.below(10) {
                 length /= 2.0;
@@ -130,7 +130,7 @@ pub fn cases() -> impl Iterator<Item = Case> {
         .map(|((nodes, events), seed)| Case::new(nodes, events, seed))
 }
 
-/// Where an event must stand on an axis, worked out from the trace alone.
+/// Returns the expected coordinate of `event` on `axis`, computed from the trace without the diagram code.
 pub fn value(case: &Case, axis: Axis, event: EventId) -> f64 {
     match axis {
         Axis::TrueTime => case.trace().at(event).0 as f64,
@@ -139,7 +139,7 @@ pub fn value(case: &Case, axis: Axis, event: EventId) -> f64 {
     }
 }
 
-/// The events that must be shown: those on the shown lanes within the window.
+/// Returns the events that the diagram must show: those on its lanes and within its time window.
 fn in_window(case: &Case, view: &View, picture: &Picture) -> BTreeSet<EventId> {
     let rows: BTreeSet<NodeId> = picture.lanes.iter().map(|lane| lane.node).collect();
     let window = picture.frame.window;
@@ -203,9 +203,9 @@ fn every_lost_message_of_the_window_is_drawn_or_counted() {
             let trace = case.trace();
             let rows: BTreeSet<NodeId> = picture.lanes.iter().map(|lane| lane.node).collect();
             let window = picture.frame.window;
-            // A lane may be shown and out of sight, above or below what is seen of the others.
+            // These lanes are not hidden, but some may be scrolled out of view above or below.
             let shown: BTreeSet<NodeId> = view.look.lanes(trace, index, &view.lanes).into_iter().collect();
-            // What was on its way to a lane that is not shown only sets out, lost or not.
+            // A message to a lane that is not shown is drawn only as a stub, whether or not it was lost.
             let has_lanes =
                 |message| rows.contains(&trace.sender(message)) && rows.contains(&trace.receiver(message));
             let is_sure = |message| {
@@ -221,7 +221,7 @@ fn every_lost_message_of_the_window_is_drawn_or_counted() {
             let lost = picture.arrows.iter().filter(|arrow| arrow.kind == ArrowKind::Lost);
             if view.axis == Axis::TrueTime && !view.look.is_vertical {
                 let now = picture.frame.x(trace.now().0 as f64);
-                // A message that was lost as it set out just now is drawn with a little slant.
+                // A message that was sent and lost at the current instant is drawn with a slight slant.
                 let is_past = |arrow: &Arrow| arrow.to.x <= now.max(arrow.from.x + 4.0) + 0.1;
                 assert!(lost.clone().all(is_past), "a loss behind the present");
             }

@@ -1,4 +1,5 @@
-//! What holds for folds, cuts, hidden lanes and turned pictures, on random runs and random views.
+//! Property tests of folded idle time, cuts, hidden lanes and vertical diagrams, on random runs and random
+//! views.
 
 use std::collections::BTreeSet;
 
@@ -86,7 +87,8 @@ fn a_handle_of_a_cut_divides_what_is_inside_from_the_rest() {
     }
 }
 
-/// The arrows by way of hidden lanes are the transitive reduction of what passed through them alone.
+/// Causal paths that pass only through hidden lanes are drawn as indirect arrows, which must form the
+/// transitive reduction of those paths.
 #[test]
 fn arrows_by_way_of_hidden_lanes_are_what_a_walk_finds() {
     let mut found = 0;
@@ -110,8 +112,8 @@ fn arrows_by_way_of_hidden_lanes_are_what_a_walk_finds() {
     assert!(found > 20, "{found}");
 }
 
-/// Pairs of shown events on two lanes with a path of hidden events alone from the one to the other, and no path
-/// with another shown event on it.
+/// Returns the pairs of visible events on different lanes that are connected by a causal path through hidden
+/// events only. Omits pairs that have another visible event causally between them.
 fn by_walk(case: &Case, is_hidden: &dyn Fn(EventId) -> bool) -> BTreeSet<(EventId, EventId)> {
     let trace = case.trace();
     let mut pairs = BTreeSet::new();
@@ -190,7 +192,7 @@ fn a_turned_picture_shows_the_same_and_is_hit_in_the_same_places() {
 
 #[test]
 fn lanes_that_need_the_legends_room_have_it() {
-    // Its replies need a legend.
+    // This scene has replies, whose arrows need a legend.
     let mut engine =
         lightcone::scenes::RunSpec::of(lightcone::scenes::find("fallacies").expect("a scene")).start();
     while engine.step().is_ok() {}

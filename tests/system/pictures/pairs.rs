@@ -1,4 +1,5 @@
-//! What holds for the pictures of two runs side by side, on random runs that part at a random message.
+//! Property tests of side-by-side diagrams, on pairs of random runs that diverge when one of them drops a
+//! message.
 
 use lightcone::analysis::{Causality, Comparison, Standing};
 use lightcone::base::EventId;
@@ -8,10 +9,12 @@ use lightcone::sim::{Act, Recording, Trace};
 
 use super::runs;
 
-/// A half, how its events stand to the other run, and what those say that happened in it alone.
+/// One side of a comparison of two runs: its diagram, a function that compares an event with the other run,
+/// and the text that describes events unique to this run.
 type Side<'a> = (&'a Half, &'a dyn Fn(EventId) -> Standing, &'a str);
 
-/// A run, and the same with a message dropped after so many turns.
+/// Returns two runs with the same seed. After `turns` turns, the second run drops a message if one is in
+/// flight.
 fn pair(nodes: u16, seed: u64, turns: usize) -> [Recording; 2] {
     [false, true].map(|is_dropped| {
         let mut recording = Recording::new(runs::gossip(nodes, 1, seed).setup().clone());
@@ -29,7 +32,8 @@ fn each(check: impl FnMut([&Trace; 2], &Comparison, &[Half; 2])) {
     each_turned(false, check);
 }
 
-/// The same with an axis that runs down.
+/// Calls `check` with the side-by-side diagrams of several pairs of runs. Time runs downwards if
+/// `is_vertical` is true.
 fn each_turned(is_vertical: bool, mut check: impl FnMut([&Trace; 2], &Comparison, &[Half; 2])) {
     for seed in 1..8 {
         for (axis, width) in [(Axis::Causal, 900.0), (Axis::TrueTime, 700.0), (Axis::Causal, 260.0)] {
@@ -102,7 +106,7 @@ fn what_happened_in_one_alone_is_framed_and_says_so_and_nothing_else() {
     assert!(framed > 20, "{framed}");
 }
 
-/// The texts of a picture and where they begin, at what height, and how wide they are.
+/// Returns each text in a diagram as (text, left end of its baseline, width).
 fn texts(half: &Half) -> Vec<(String, Point, f64)> {
     let drawing = half.draw();
     let figures = drawing.layers.iter().flatten();

@@ -1,5 +1,5 @@
-//! Small runs made by hand for pictures: a program that does what the script says, and two faults that do
-//! what a table says.
+//! Runs for the diagram tests: small scripted ones with predetermined delays and losses, and random gossip
+//! runs of any size.
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use lightcone::sim::{
 };
 use serde::{Deserialize, Serialize};
 
-/// Sends where an order says, and does what an order says.
+/// A test program that sends messages and performs local actions only when the script commands it to.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 struct Puppet;
 
@@ -41,7 +41,7 @@ impl Program for Puppet {
     }
 }
 
-/// Lets every hop take what its link says.
+/// A fault that delays every hop by the configured delay of its link.
 #[derive(Clone)]
 struct Distance;
 
@@ -53,8 +53,9 @@ impl Fault for Distance {
     }
 }
 
-/// Loses the messages whose pair and number a dial names: sender · 10,000 + receiver · 100 + nth. With
-/// [`FLIPPED`] added it flips a bit of it instead, with [`COPIED`] it makes a copy that comes later.
+/// A fault that drops the listed messages. Each is encoded as `sender * 10_000 + receiver * 100 + nth`, where
+/// `nth` is its sequence number. Adding [`FLIPPED`] flips a bit of the message instead, and adding [`COPIED`]
+/// creates a delayed duplicate.
 #[derive(Clone)]
 struct Holes(Vec<i64>);
 
@@ -100,7 +101,9 @@ static LATENCY: FaultEntry = FaultEntry {
     make: |_| Box::new(Distance),
 };
 
-/// A run at its start: names, wall clock offsets, links with their delays in ms, holes, script, end in ms.
+/// Creates an engine at the start of a scripted run that lasts at most `millis` milliseconds. `offsets` are
+/// the wall-clock offsets in nanoseconds, `links` are (from, to, delay in milliseconds), and `holes` lists
+/// the messages to drop, corrupt or duplicate.
 fn start(
     names: &[&str],
     offsets: &[i64],
@@ -134,13 +137,14 @@ fn start(
     Engine::new(Arc::new(setup))
 }
 
-/// The run up to its end.
+/// Runs `engine` to the end and returns it.
 fn finished(mut engine: Engine) -> Engine {
     while engine.step().is_ok() {}
     engine
 }
 
-/// Six nodes: pulls and replies over relays, a pause, a lost reply, a timer. Times go by steps of 60 ms.
+/// Returns a finished six-node run with relayed requests and replies, a pause, a lost reply and a timer.
+/// Scripted times are multiples of 60 ms.
 pub fn relay() -> Engine {
     let names = ["G2", "R4", "S22", "S23", "S24", "G5"];
     let links = [
@@ -182,7 +186,8 @@ pub fn relay() -> Engine {
     finished(start(&names, &[0, 300_000_000, 0, 0, -400_000_000, 0], &links, vec![30_101], script, 30_000))
 }
 
-/// Three nodes and all that can happen to a message or a node, stopped while some of it goes on.
+/// Returns a three-node run with every kind of message and node failure, stopped while some are still in
+/// progress.
 pub fn troubles() -> Engine {
     let links = [(0, 1, 400), (1, 0, 400), (1, 2, 500), (2, 1, 500)];
     let mut script = Script::default();
@@ -224,8 +229,8 @@ pub fn troubles() -> Engine {
     engine
 }
 
-/// Forty-eight satellites and twelve stations: messages over several hops, a paused satellite, a dead one, a
-/// parted pair and a clock that is off, seen while all that lasts.
+/// Returns a run of 48 satellites and 12 ground stations, stopped while multi-hop messages are in flight. One
+/// satellite is paused, one has crashed, two are partitioned from the rest, and one has a wrong clock.
 pub fn constellation() -> Engine {
     const STATIONS: [(f64, f64); 12] = [
         (52.5, 13.4),
@@ -275,7 +280,8 @@ pub fn constellation() -> Engine {
     engine
 }
 
-/// Tells random others something every ten milliseconds, and notes or decides now and then.
+/// A test program that sends messages to random nodes every 10 ms, and occasionally records a local event or
+/// a decision.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 struct Gossip {
     nodes: u16,
@@ -311,7 +317,7 @@ impl Program for Gossip {
     }
 }
 
-/// Loses, copies, garbles and delays at random.
+/// A fault that randomly drops, duplicates, corrupts and delays packets.
 #[derive(Clone)]
 struct Storm;
 
@@ -340,7 +346,8 @@ static STORM: FaultEntry = FaultEntry {
     make: |_| Box::new(Storm),
 };
 
-/// A run of gossiping nodes in which all sorts of things go wrong, stopped at about so many events.
+/// Returns a run of gossiping nodes with many kinds of faults, stopped as soon as it has at least `events`
+/// events.
 pub fn gossip(nodes: u16, events: usize, seed: u64) -> Engine {
     let mut script = Script::default();
     let clock = |n: u64| ClockSpec {
