@@ -37,7 +37,7 @@ fn finds(lesson: &str, from: &str, to: &str, wanted: &str) {
 }
 
 #[test]
-fn the_manuals_lesson_is_put_together_from_its_pieces_and_lints_at_each_stage() {
+fn tutorial_lesson_lints_cleanly_at_each_stage_and_matches_the_example() {
     let manual = std::fs::read_to_string("docs/lessons.md").expect("the manual");
     let pieces = manual.split("````markdown\n").skip(1).filter_map(|rest| rest.split("````").next());
     let pieces: Vec<&str> = pieces.collect();
@@ -49,7 +49,7 @@ fn the_manuals_lesson_is_put_together_from_its_pieces_and_lints_at_each_stage() 
 }
 
 #[test]
-fn a_lesson_of_any_name_is_played_with_progress_of_its_own() {
+fn custom_lesson_is_playable_and_stores_its_own_progress() {
     let mut model = opened("Week 3.md.txt", RETRIES);
     assert_eq!((model.lesson_id(), model.scene().id), ("week-3", "thruster"));
     answer(&mut model, 1);
@@ -68,7 +68,7 @@ fn a_lesson_of_any_name_is_played_with_progress_of_its_own() {
 }
 
 #[test]
-fn a_lesson_names_its_scene_below_its_title_or_by_its_name_or_in_a_step() {
+fn lesson_scene_comes_from_its_header_file_name_or_a_step() {
     let scene = |name, text: &str| lesson_file::read(name, text).map(|it| it.scene.id).map_err(|bad| bad.0);
     let bare = RETRIES.replace("scene: thruster\n", "");
     assert_eq!(scene("timeouts.md", RETRIES), Ok("thruster"));
@@ -85,7 +85,7 @@ fn a_lesson_names_its_scene_below_its_title_or_by_its_name_or_in_a_step() {
 }
 
 #[test]
-fn any_file_name_gives_an_id_that_is_no_other_address() {
+fn file_names_map_to_valid_unreserved_lesson_ids() {
     let names =
         ["a/My Lesson (2).MD", "C:\\x\\Übung_1.markdown", "course.md", "???.md", "\"<b>.md.txt", "v2:x"];
     let ids = ["my-lesson-2", "übung-1", "course-lesson", "lesson", "b", "v2-x"];
@@ -93,7 +93,7 @@ fn any_file_name_gives_an_id_that_is_no_other_address() {
 }
 
 #[test]
-fn a_figure_is_asked_about_and_shows_its_stamps_with_the_answer() {
+fn figure_question_reveals_timestamps_after_the_answer() {
     let mut model = opened("rumour.md", RUMOUR);
     let picture = |model: &Model| figure::of_lesson(model, (860.0, 590.0), false);
     let asked = picture(&model);
@@ -109,7 +109,7 @@ fn a_figure_is_asked_about_and_shows_its_stamps_with_the_answer() {
 }
 
 #[test]
-fn figures_and_runs_take_turns_in_one_lesson() {
+fn lesson_can_alternate_between_figures_and_runs() {
     let (_, steps) = RUMOUR.split_once('\n').expect("a title");
     let again = "\n## Again? {#again}\n\n- **Yes**\n- No\n\nSo it is.\n";
     let run = "\n## Run {#run}\n\n```run\nuntil: the end\n```\n";
@@ -119,7 +119,7 @@ fn figures_and_runs_take_turns_in_one_lesson() {
 }
 
 #[test]
-fn the_linter_says_by_line_where_the_marked_answer_is_not_what_the_run_shows() {
+fn linter_reports_a_marked_answer_that_contradicts_the_run() {
     let moved = RETRIES.replace("- Once", "- **Once**");
     let false_fact = "line 17: error: the marked answer is not what the run shows: `count \"burned 1\" at Vega = 1` is false; it measures 2";
     finds(&moved, "**Twice**", "Twice", false_fact);
@@ -131,7 +131,7 @@ fn the_linter_says_by_line_where_the_marked_answer_is_not_what_the_run_shows() {
 }
 
 #[test]
-fn the_linter_says_by_line_what_is_wrong_with_a_run_a_goal_or_a_figure() {
+fn linter_reports_run_goal_and_figure_errors_with_line_numbers() {
     let solution = "solved by: thruster.remedy = keys-in-one-step";
     for (from, to, wanted) in [
         ("scene: thruster", "scene: moon", "line 3: error: there is no scene \"moon\""),
@@ -195,7 +195,7 @@ fn moving(label: &str) -> String {
 }
 
 #[test]
-fn a_label_that_no_run_has_is_reported_and_moves_no_bold() {
+fn linter_reports_an_unknown_label_without_suggesting_another_answer() {
     let unknown = "error: no event of this lesson is labelled \"failed\"; perhaps write \"call failed\"";
     finds(&moving("failed"), "", "", &format!("line 14: {unknown}"));
     let rightly_marked = moving("failed").replace("**No**", "No").replace("Yes", "**Yes**");
@@ -217,13 +217,13 @@ fn a_label_that_no_run_has_is_reported_and_moves_no_bold() {
 }
 
 #[test]
-fn a_label_that_one_switch_brings_about_is_known() {
+fn linter_accepts_a_label_that_occurs_only_with_a_fault_enabled() {
     let report = lesson_file::lint("own.md", &moving("crash"));
     assert_eq!(report.to_string(), "own.md: no problems\n");
 }
 
 #[test]
-fn a_program_lesson_is_warned_of_what_its_program_does_not_check() {
+fn linter_warns_about_program_checks_and_directives_with_no_effect() {
     let counter = include_str!("../../examples/counter.md");
     for (from, to, wanted) in [
         ("shows: always holds", "shows: count \"Refused\" = 0", "line 69: warning: no event of this lesson"),
@@ -239,20 +239,20 @@ fn a_program_lesson_is_warned_of_what_its_program_does_not_check() {
 }
 
 #[test]
-fn front_matter_is_named_as_the_mistake() {
+fn linter_rejects_front_matter_with_a_specific_error() {
     let wanted = "line 1: error: a lesson has no front matter, as here up to line 3; delete it";
     finds(RETRIES, "# Why", "---\ntitle: Retries\n---\n# Why", wanted);
 }
 
 #[test]
-fn a_mistake_in_one_step_hides_none_in_another() {
+fn error_in_one_step_does_not_hide_errors_in_another() {
     let text = RETRIES.replace("until: decide", "till: decide").replace("= keys-in-one-step", "= none");
     let report = lesson_file::lint("own.md", &text);
     assert_eq!(report.problems.iter().map(|it| it.line).collect::<Vec<_>>(), [16, 32], "{report}");
 }
 
 #[test]
-fn files_are_read_as_windows_editors_save_them() {
+fn lesson_files_accept_windows_encodings_line_endings_and_curly_quotes() {
     let text = RETRIES.replace("Choose a fix.", "Wähle – „jetzt“, für 5 €.");
     let crlf = text.replace('\n', "\r\n");
     let marked = format!("\u{feff}{crlf}");
@@ -276,7 +276,7 @@ fn files_are_read_as_windows_editors_save_them() {
 }
 
 #[test]
-fn no_measure_begins_inside_a_tag() {
+fn placeholders_cannot_start_inside_an_html_tag() {
     let text = RETRIES
         .replace("The retry arrived, and changed nothing.", "```{count\t\nx\"} onclick=alert(1) y=\"\n```");
     let lesson = lesson_file::read("own.md", &text);
@@ -284,7 +284,7 @@ fn no_measure_begins_inside_a_tag() {
 }
 
 #[test]
-fn no_cut_of_a_lesson_makes_the_linter_panic() {
+fn linter_does_not_panic_on_truncated_lessons_or_missing_lines() {
     for lesson in [RETRIES, RUMOUR] {
         let lines: Vec<&str> = lesson.lines().collect();
         let without = |gone: usize| [&lines[..gone], &lines[gone + 1..]].concat().join("\n");
@@ -295,7 +295,7 @@ fn no_cut_of_a_lesson_makes_the_linter_panic() {
 }
 
 #[test]
-fn a_list_chooses_and_orders_the_lessons_that_next_and_the_minutes_follow() {
+fn course_list_determines_the_lessons_and_their_order() {
     let list = List::parse("# Ours\n[Week 1]\nghost\nWeek 3.md  # own\n\n[Week 2]\nthruster\nghost\n../x\n");
     assert_eq!(list.problems.iter().map(|it| it.line).collect::<Vec<_>>(), [8, 9]);
     let outline = |id: &str| (id == "week-3" || id == "dropped").then(|| Outline::of(RETRIES));
@@ -330,14 +330,14 @@ fn a_list_chooses_and_orders_the_lessons_that_next_and_the_minutes_follow() {
 }
 
 #[test]
-fn the_sites_own_list_is_the_built_in_course() {
+fn default_course_list_yields_the_built_in_course() {
     let list = List::parse(&std::fs::read_to_string("www/course.txt").expect("the list"));
     assert_eq!(list, List::default());
     assert!(Course::new(&list, &[], &|_| None).topics().eq(syllabus::topics()));
 }
 
 #[test]
-fn a_misspelt_block_gets_a_warning_with_the_right_name_and_code_gets_none() {
+fn linter_suggests_fixes_for_misspelt_blocks_but_ignores_code_languages() {
     let lint = |name: &str| {
         let text = RUMOUR.replacen("```figure", &format!("```{name}\nA line.\n```\n\n```figure"), 1);
         lesson_file::lint("own.md", &text).problems.iter().map(ToString::to_string).collect::<Vec<_>>()

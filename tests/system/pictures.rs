@@ -59,7 +59,7 @@ fn check(engine: &Engine, view: &View, name: &str) {
 }
 
 #[test]
-fn a_run_of_six_nodes() {
+fn six_node_run_matches_golden_files_on_three_axes() {
     let engine = runs::relay();
     let mut view = View::new(780.0, 420.0);
     view.selection = Selection::Event(event(&engine, "S23", 3));
@@ -73,7 +73,7 @@ fn a_run_of_six_nodes() {
 }
 
 #[test]
-fn a_cut_and_the_message_that_breaks_it() {
+fn consistent_and_inconsistent_cuts_match_golden_files() {
     let engine = runs::relay();
     let causality = Causality::of(engine.trace());
     let mut view = View::new(780.0, 420.0);
@@ -90,7 +90,7 @@ fn a_cut_and_the_message_that_breaks_it() {
 }
 
 #[test]
-fn two_branches_one_above_the_other() {
+fn comparison_of_two_runs_matches_golden_file() {
     let [left, right] = [false, true].map(|is_dropped| {
         let mut recording = Recording::new(runs::gossip(3, 1, 5).setup().clone());
         (0..8).for_each(|_| drop(recording.step()));
@@ -119,7 +119,7 @@ fn two_branches_one_above_the_other() {
 }
 
 #[test]
-fn a_run_that_runs_down_with_idle_stretches_folded() {
+fn vertical_diagram_with_idle_time_folded_matches_golden_file() {
     let engine = runs::relay();
     let mut view = View::new(620.0, 760.0);
     view.look = Look { is_vertical: true, folds_idle: true, ..Look::default() };
@@ -127,7 +127,7 @@ fn a_run_that_runs_down_with_idle_stretches_folded() {
 }
 
 #[test]
-fn lanes_hidden_grouped_and_collapsed() {
+fn hidden_grouped_and_collapsed_lanes_match_golden_files() {
     let engine = runs::relay();
     let mut view = View::new(780.0, 420.0);
     view.overlays.extend(["hidden", "skew"]);
@@ -140,7 +140,7 @@ fn lanes_hidden_grouped_and_collapsed() {
 }
 
 #[test]
-fn all_that_can_happen_to_a_message() {
+fn diagrams_of_all_message_outcomes_match_golden_files() {
     let engine = runs::troubles();
     let mut view = View::new(1000.0, 360.0);
     check(&engine, &view, "troubles");
@@ -150,7 +150,7 @@ fn all_that_can_happen_to_a_message() {
 }
 
 #[test]
-fn a_node_sees_its_own_and_could_have_been_told_its_past() {
+fn node_views_of_own_events_and_causal_past_match_golden_files() {
     let engine = runs::troubles();
     let mut view = View::new(1000.0, 360.0);
     view.view_as = ViewAs::Node(NodeId(1), Sight::Saw);
@@ -160,7 +160,7 @@ fn a_node_sees_its_own_and_could_have_been_told_its_past() {
 }
 
 #[test]
-fn the_network_as_a_map_and_as_the_scene_puts_it() {
+fn network_map_and_fixed_layout_match_golden_files() {
     let engine = runs::constellation();
     let draw = |engine: &Engine, view: &NetworkView| {
         let state = NetworkState::of(engine);
@@ -178,7 +178,7 @@ fn the_network_as_a_map_and_as_the_scene_puts_it() {
 }
 
 #[test]
-fn a_terminal_shows_the_same_run() {
+fn text_diagrams_match_golden_files() {
     for (engine, golden) in [
         (runs::troubles(), expect_file!["../golden/troubles.txt"]),
         (runs::relay(), expect_file!["../golden/relay.txt"]),

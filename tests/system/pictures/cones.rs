@@ -101,7 +101,7 @@ pub fn faults_on_stage(model: &Model, view: &View, chosen: EventId) -> (Vec<Stri
 }
 
 #[test]
-fn in_random_runs_and_views_a_lane_is_tinted_exactly_in_the_cone() {
+fn lane_tint_matches_the_causal_cones_in_random_runs_and_views() {
     let mut all = 0;
     for case in cases().take(3) {
         case.each(8, |view, picture, _| {
@@ -117,7 +117,7 @@ fn in_random_runs_and_views_a_lane_is_tinted_exactly_in_the_cone() {
 }
 
 #[test]
-fn in_the_lab_a_lane_is_tinted_exactly_in_the_cone() {
+fn lane_tint_matches_the_causal_cones_in_every_lab_scene() {
     let mut all = 0;
     for (nth, scene) in (0..).zip(lightcone::scenes::ALL) {
         let cause = Cause { from: NodeId(0), to: NodeId(0), nth, copy: 0, hop: 0 };

@@ -12,7 +12,7 @@ use lightcone::formats::notation;
 use super::laws::{Case, cases, value};
 
 #[test]
-fn whatever_is_hit_was_drawn() {
+fn hit_testing_returns_only_drawn_elements() {
     let mut found = [0; 5];
     for case in cases() {
         case.each(6, |view, picture, _| {
@@ -49,7 +49,7 @@ fn whatever_is_hit_was_drawn() {
 }
 
 #[test]
-fn a_message_to_itself_is_hit_along_the_whole_of_its_way() {
+fn self_message_is_clickable_along_its_whole_arrow() {
     let figure = notation::read("lanes a, b\na -> a +6: a note to itself\nb: waits").expect("a figure");
     let (mut index, view) = (Index::new(), View::new(900.0, 300.0));
     index.follow(&figure.trace, view.axis);

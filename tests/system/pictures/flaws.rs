@@ -26,7 +26,7 @@ fn kinds(drawing: &Drawing) -> Vec<Flaw> {
 }
 
 #[test]
-fn a_text_an_opaque_area_or_a_visible_line_on_a_text_is_found() {
+fn checker_detects_covered_clipped_and_struck_through_text() {
     let word = |x| {
         let (text, anchor) = ("word".to_owned(), Anchor::Start);
         (Shape::Text { at: Point::new(x, 20.0), text, anchor, font: Font::Bold }, INK)
@@ -53,7 +53,7 @@ fn a_text_an_opaque_area_or_a_visible_line_on_a_text_is_found() {
 }
 
 #[test]
-fn a_chip_that_is_moved_or_removed_is_found() {
+fn checker_detects_a_misplaced_or_missing_message_label() {
     let figure = notation::read("lanes a, b\na -> b: ping\nb -> a: pong").expect("a figure");
     let (mut index, view) = (Index::new(), View::new(900.0, 400.0));
     index.follow(&figure.trace, view.axis);
@@ -80,7 +80,7 @@ fn a_chip_that_is_moved_or_removed_is_found() {
 }
 
 #[test]
-fn a_cut_crosses_an_arrow_that_it_would_run_along_at_a_right_angle() {
+fn cut_line_bends_to_cross_a_nearly_parallel_arrow_at_a_right_angle() {
     let figure = notation::read("lanes a, b\na -> b").expect("a figure");
     let (mut index, view) = (Index::new(), View::new(900.0, 400.0));
     index.follow(&figure.trace, view.axis);
@@ -99,7 +99,7 @@ fn a_cut_crosses_an_arrow_that_it_would_run_along_at_a_right_angle() {
 }
 
 #[test]
-fn each_stricter_rule_finds_its_flaw() {
+fn each_optional_layout_rule_detects_its_flaw() {
     let boxed = |class, x, y| {
         let shape = Shape::Rect { at: Point::new(x, y), width: 20.0, height: 10.0, round: 0.0 };
         Figure::new(class, "", Tone::Ink).with(shape, INK)
@@ -151,7 +151,7 @@ fn each_stricter_rule_finds_its_flaw() {
 }
 
 #[test]
-fn a_new_flaw_fails_and_rewriting_only_removes() {
+fn new_flaws_are_reported_and_never_added_to_the_known_list() {
     let lines = |all: &[&str]| Vec::from_iter(all.iter().map(|it| (*it).to_owned()));
     let found = BTreeSet::from_iter(lines(&["a/kept", "a/new"]));
     let mut listed = lines(&["a/kept", "a/gone", "b/other"]);
@@ -165,7 +165,7 @@ fn a_new_flaw_fails_and_rewriting_only_removes() {
 }
 
 #[test]
-fn the_list_of_flaws_does_not_grow_and_has_none_of_the_path() {
+fn known_flaws_stay_within_limits_and_off_the_learning_path() {
     let (of_screens, listed): (Vec<_>, Vec<_>) = listed().into_iter().partition(|line| line.starts_with('#'));
     let count: usize = of_screens.iter().map(|line| counted(line).1).sum();
     assert!(count <= MAX_OF_SCREENS, "{count} flaws of {MAX_OF_SCREENS}: mend the picture instead");

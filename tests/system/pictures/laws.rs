@@ -182,7 +182,7 @@ fn every_event_of_the_window_is_drawn_or_counted() {
 }
 
 #[test]
-fn no_arrow_points_against_its_cause() {
+fn arrows_point_forwards_except_on_the_wall_clock_axis() {
     for case in cases() {
         case.each(12, |view, picture, _| {
             let forward = view.axis != Axis::Wall;
@@ -243,7 +243,7 @@ fn every_lost_message_of_the_window_is_drawn_or_counted() {
 }
 
 #[test]
-fn what_is_selected_divides_all_others() {
+fn selection_partitions_events_into_past_future_and_concurrent() {
     for case in cases() {
         case.each(6, |view, picture, _| {
             let Some(selected) = view.selected_event() else { return };
@@ -258,7 +258,7 @@ fn what_is_selected_divides_all_others() {
 }
 
 #[test]
-fn a_point_hits_what_was_drawn_there() {
+fn hit_testing_finds_drawn_events_arrows_and_blocks() {
     let mut blocks = 0;
     for case in cases() {
         case.each(6, |_, picture, _| {
@@ -296,7 +296,7 @@ fn a_point_hits_what_was_drawn_there() {
 }
 
 #[test]
-fn a_node_is_shown_nothing_that_it_cannot_know() {
+fn node_view_shows_only_what_the_node_can_know() {
     for case in cases() {
         for node in NodeId::first(case.trace().nodes()).take(4) {
             for sight in [Sight::Saw, Sight::CouldKnow] {
@@ -325,7 +325,7 @@ fn a_node_is_shown_nothing_that_it_cannot_know() {
 }
 
 #[test]
-fn a_frame_keeps_to_its_budget_at_every_distance() {
+fn frame_stays_within_the_drawing_budget_at_every_zoom_level() {
     let case = Case::new(64, 120_000, 9);
     for axis in Axis::ALL.map(|(axis, _)| axis) {
         let index = case.index(axis);
@@ -346,7 +346,7 @@ fn a_frame_keeps_to_its_budget_at_every_distance() {
 }
 
 #[test]
-fn an_index_that_grew_and_was_wound_back_answers_like_a_new_one() {
+fn incremental_index_matches_a_fresh_one_after_rewinding() {
     use lightcone::sim::{Act, Position, Recording};
     let setup = runs::gossip(6, 1, 3).setup().clone();
     let mut recording = Recording::new(setup);
@@ -375,7 +375,7 @@ fn an_index_that_grew_and_was_wound_back_answers_like_a_new_one() {
 }
 
 #[test]
-fn a_strip_holds_every_event_and_every_loss() {
+fn overview_strip_counts_every_event_and_loss() {
     for case in cases() {
         let index = case.index(Axis::TrueTime);
         for pieces in [1, 7, 100, 5_000] {
@@ -390,7 +390,7 @@ fn a_strip_holds_every_event_and_every_loss() {
 }
 
 #[test]
-fn whatever_a_link_holds_is_drawn_without_a_fuss() {
+fn extreme_view_parameters_still_produce_finite_coordinates() {
     let case = Case::new(5, 600, 11);
     let odd = [0.0, -1.0, 1e-9, 1.0, 1e9, 1e17, 1e18, 1e300, f64::INFINITY, f64::NEG_INFINITY, f64::NAN];
     for axis in Axis::ALL.map(|(axis, _)| axis) {

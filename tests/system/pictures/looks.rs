@@ -13,7 +13,7 @@ use lightcone::sim::{EventKind, Trace};
 use super::laws::{Case, cases, value};
 
 #[test]
-fn an_axis_keeps_its_order_and_its_way_back_however_it_is_folded() {
+fn folded_axis_is_monotonic_and_invertible() {
     let mut folded = 0;
     for case in cases() {
         case.each(12, |view, picture, _| {
@@ -39,7 +39,7 @@ fn an_axis_keeps_its_order_and_its_way_back_however_it_is_folded() {
 }
 
 #[test]
-fn a_handle_of_a_cut_divides_what_is_inside_from_the_rest() {
+fn cut_handles_separate_events_inside_the_cut_from_those_outside() {
     for case in cases() {
         case.each(8, |view, picture, _| {
             let (Some(cut), Some(line)) = (&view.cut, &picture.cut) else { return };
@@ -90,7 +90,7 @@ fn a_handle_of_a_cut_divides_what_is_inside_from_the_rest() {
 /// Causal paths that pass only through hidden lanes are drawn as indirect arrows, which must form the
 /// transitive reduction of those paths.
 #[test]
-fn arrows_by_way_of_hidden_lanes_are_what_a_walk_finds() {
+fn arrows_through_hidden_lanes_match_a_graph_search() {
     let mut found = 0;
     for seed in 1..6 {
         let case = Case::new(6, 160, seed);
@@ -140,7 +140,7 @@ fn by_walk(case: &Case, is_hidden: &dyn Fn(EventId) -> bool) -> BTreeSet<(EventI
 }
 
 #[test]
-fn messages_that_went_back_in_time_are_drawn_or_counted() {
+fn messages_that_go_back_in_wall_clock_time_are_drawn_or_counted() {
     let mut clustered = 0;
     for case in cases() {
         case.each(8, |view, picture, _| {
@@ -169,7 +169,7 @@ fn messages_that_went_back_in_time_are_drawn_or_counted() {
 }
 
 #[test]
-fn a_turned_picture_shows_the_same_and_is_hit_in_the_same_places() {
+fn vertical_diagram_keeps_all_events_and_has_clickable_lane_names() {
     let case = Case::new(5, 400, 4);
     let index = case.index(Axis::TrueTime);
     let flat = case.picture(&index, &View::new(900.0, 600.0));
@@ -191,7 +191,7 @@ fn a_turned_picture_shows_the_same_and_is_hit_in_the_same_places() {
 }
 
 #[test]
-fn lanes_that_need_the_legends_room_have_it() {
+fn legend_is_omitted_when_the_lanes_need_the_space() {
     // This scene has replies, whose arrows need a legend.
     let mut engine =
         lightcone::scenes::RunSpec::of(lightcone::scenes::find("fallacies").expect("a scene")).start();
@@ -207,7 +207,7 @@ fn lanes_that_need_the_legends_room_have_it() {
 }
 
 #[test]
-fn only_those_that_talk_with_a_node_are_shown() {
+fn talks_with_filter_shows_only_a_node_and_its_peers() {
     let case = Case::new(12, 120, 7);
     let trace: &Trace = case.trace();
     let index = case.index(Axis::Causal);
@@ -226,7 +226,7 @@ fn only_those_that_talk_with_a_node_are_shown() {
 }
 
 #[test]
-fn blocks_of_local_events_hold_nothing_that_concerns_others() {
+fn collapsed_local_events_include_no_sends_or_receives() {
     let case = Case::new(5, 900, 3);
     let index = case.index(Axis::TrueTime);
     let mut view = View::new(1_200.0, 500.0);
@@ -247,7 +247,7 @@ fn blocks_of_local_events_hold_nothing_that_concerns_others() {
 }
 
 #[test]
-fn every_stamp_is_written_or_counted_as_without_room() {
+fn every_timestamp_is_drawn_or_counted_as_omitted() {
     let mut without = 0;
     for case in cases() {
         case.each(6, |view, picture, _| {
@@ -264,7 +264,7 @@ fn every_stamp_is_written_or_counted_as_without_room() {
 }
 
 #[test]
-fn a_message_that_was_overtaken_is_called_late_and_no_other_is() {
+fn message_is_described_as_late_exactly_when_it_was_overtaken() {
     let mut late = 0;
     for case in cases() {
         let index = case.index(Axis::TrueTime);
@@ -290,7 +290,7 @@ fn a_message_that_was_overtaken_is_called_late_and_no_other_is() {
 }
 
 #[test]
-fn what_is_said_of_an_event_has_its_lane_kind_message_stamp_and_relation() {
+fn event_description_has_lane_kind_message_timestamp_and_causal_relation() {
     let mut relations = [0; 3];
     for case in cases() {
         let (trace, index) = (case.trace(), case.index(Axis::TrueTime));

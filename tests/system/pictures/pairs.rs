@@ -58,7 +58,7 @@ fn each_turned(is_vertical: bool, mut check: impl FnMut([&Trace; 2], &Comparison
 }
 
 #[test]
-fn both_pictures_have_one_axis_and_one_margin() {
+fn compared_diagrams_share_their_time_window_and_margins() {
     each(|_, _, [here, there]| {
         let (here, there) = (here.picture.frame, there.picture.frame);
         assert_eq!((here.window, here.left, here.right), (there.window, there.left, there.right));
@@ -66,7 +66,7 @@ fn both_pictures_have_one_axis_and_one_margin() {
 }
 
 #[test]
-fn what_is_the_same_stands_at_the_same_place_along_causes() {
+fn common_events_have_the_same_position_on_the_causal_axis() {
     let mut held = 0;
     each(|_, comparison, [here, there]| {
         if here.picture.frame.axis != Axis::Causal {
@@ -83,7 +83,7 @@ fn what_is_the_same_stands_at_the_same_place_along_causes() {
 }
 
 #[test]
-fn what_happened_in_one_alone_is_framed_and_says_so_and_nothing_else() {
+fn only_events_unique_to_one_run_are_framed_and_described_as_unique() {
     let mut framed = 0;
     each(|_, comparison, [here, there]| {
         let left = |event: EventId| comparison.left(event);
@@ -126,7 +126,7 @@ fn texts(half: &Half) -> Vec<(String, Point, f64)> {
 }
 
 #[test]
-fn what_is_written_at_a_frame_stands_beside_it_and_covers_no_other_text_where_the_axis_runs_down() {
+fn difference_labels_adjoin_their_frames_without_overlap_in_vertical_diagrams() {
     let mut written = 0;
     each_turned(true, |_, _, both| {
         for half in both {
@@ -160,7 +160,7 @@ fn what_is_written_at_a_frame_stands_beside_it_and_covers_no_other_text_where_th
 }
 
 #[test]
-fn where_runs_go_apart_is_said_before_the_first_lane_and_not_over_a_mark_of_the_axis() {
+fn divergence_label_is_left_of_the_lanes_and_clear_of_axis_ticks() {
     let mut said = 0;
     each_turned(true, |_, _, both| {
         for half in both {
@@ -183,7 +183,7 @@ fn where_runs_go_apart_is_said_before_the_first_lane_and_not_over_a_mark_of_the_
 }
 
 #[test]
-fn names_of_lanes_share_a_row_where_they_have_room_and_never_cover_one_another() {
+fn lane_names_never_overlap_and_share_a_row_if_they_fit() {
     let (mut one, mut several) = (0, 0);
     each_turned(true, |_, _, both| {
         for half in both {
@@ -207,7 +207,7 @@ fn names_of_lanes_share_a_row_where_they_have_room_and_never_cover_one_another()
 }
 
 #[test]
-fn an_index_that_is_grown_in_slices_makes_the_same_picture() {
+fn incrementally_built_index_produces_the_same_diagram() {
     for seed in 1..4 {
         let [run, _] = pair(4, seed, 12);
         let trace = run.engine().trace();
