@@ -1,4 +1,5 @@
-//! The playground's screen, driven as the page drives it: time, flips, links, tiles and the sentence.
+//! Tests the playground screen through the messages that the page sends: playback, switches, shared links,
+//! order tiles and the caption.
 
 mod credit;
 mod day;
@@ -40,7 +41,7 @@ fn first(play: &Playground, outcome: Outcome) -> Order {
     play.ledger().orders().iter().find(|order| order.outcome == outcome).expect("such an order").clone()
 }
 
-/// The outcomes of the tiles since the last flip that have one.
+/// Returns the outcomes of the finished orders in the row of tiles that started after the last switch change.
 fn counted(play: &Playground) -> Vec<Outcome> {
     let tiles = play.tiles(18).tiles.into_iter().filter(|tile| tile.is_counted);
     tiles.map(|tile| tile.outcome).filter(|&outcome| outcome != Outcome::Open).collect()
@@ -50,7 +51,8 @@ fn remark(play: &Playground) -> String {
     play.remark(&play.tiles(18)).unwrap_or_default()
 }
 
-/// Replays the open order with the defence on offer, and returns that and the new outcome.
+/// Replays the selected order with the suggested defence, and returns that defence and the order's new
+/// outcome.
 fn again(play: &mut Playground) -> (Defence, Outcome) {
     let remedy = play.caption().remedy.expect("a remedy");
     play.update(PlayMsg::Again(remedy));
@@ -60,7 +62,7 @@ fn again(play: &mut Playground) -> (Defence, Outcome) {
     (remedy, play.open_order().unwrap().outcome)
 }
 
-/// `UPDATE_EXPECT=1` writes the picture anew.
+/// Run with `UPDATE_EXPECT=1` to regenerate the SVG files of the page's opening picture.
 #[test]
 fn the_html_holds_the_first_picture() {
     let play = flipped(&[]);
@@ -204,7 +206,7 @@ fn only_the_last_two_flips_have_a_label() {
 fn the_sentence_holds_the_first_harmed_order_until_another_kind_of_harm_comes_or_harm_ends() {
     for fault in 0..8 {
         let mut play = flipped(&[Flip::Fault(fault, true)]);
-        // The first dare would move the sentence to the order that meets it.
+        // Select the last dare, because the first would switch the caption to the order that completes it.
         play.update(PlayMsg::ShowDare(Dares::COUNT - 1));
         let begun = play.ledger().orders().len() as u32;
         let (mut topic, mut since, mut warned) = (None::<u32>, 0, None);
@@ -349,7 +351,7 @@ fn the_cure_is_named_only_after_other_defences_have_failed_too() {
     assert_eq!(offer(&play), (None, true), "each dare has its own first failure");
 }
 
-/// Plays until the dare in sight is met.
+/// Advances the playground until the displayed dare (a challenge for the visitor) is completed.
 fn meet(play: &mut Playground) {
     assert!((0..6_000).any(|_| {
         play.update(PlayMsg::Tick(FRAME));
@@ -363,7 +365,7 @@ fn the_first_two_dares_are_met_within_fifteen_seconds_whenever_their_switches_ar
         [("", &[LOSS][..]), ("pay-for-nothing", &[LATENCY, RETRY]), ("pay-for-nothing", &[RETRY, LATENCY])];
     let mut hurried = 0;
     for (met, flips) in cases {
-        // The instants meet all phases of an order, and reach into the second round.
+        // These start times cover all phases of an order, and extend into the second round.
         for instant in (0..if met.is_empty() { 130 } else { 10 }).map(|nth| Duration::millis(3_700 * nth)) {
             let mut play = Playground::new(Dares::restore(met), true);
             play.update(PlayMsg::Tick(instant));

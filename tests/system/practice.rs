@@ -1,4 +1,5 @@
-//! Problems on authors' figures, their addresses and pictures, and solving them by taps. `tests/sweeps` has the oracle.
+//! Tests practice problems: creating them from an author's figure, their URLs and pictures, and solving them
+//! by tapping. The test oracle for their answers is in `tests/sweeps`.
 
 mod authored;
 mod credit;

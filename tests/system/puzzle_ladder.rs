@@ -1,4 +1,5 @@
-//! Step's ladder: the main path, the side levels, and where the stored marks lead.
+//! Tests the order of the puzzles on the Step screen: the main path, the side levels, and where a learner
+//! resumes from stored progress.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! What holds for the pictures of every scene: an axis of time is true, at every distance.
+//! Property tests of every scene's diagram, chiefly that the time axis is accurate at every zoom level.
 
 use lightcone::analysis::Causality;
 use lightcone::analysis::history::Level;
@@ -10,11 +10,12 @@ use lightcone::diagram::{
 use lightcone::scenes::{self, RunSpec};
 use lightcone::sim::{Act, Note, NoteKind, Trace};
 
-/// How wide the mark of an event is, in pixels; that of several is as wide as it is drawn.
+/// Width of a single event's mark, in pixels. For a mark that merges several events, the tests use its drawn
+/// width.
 const MARK: f64 = 11.0;
 
-/// Calls `check` with pictures of every scene along true time and by the wall clocks, from the whole run to a stretch of some
-/// milliseconds.
+/// Calls `check` with diagrams of every scene on the true-time and wall-clock axes, at zoom levels from the
+/// whole run down to a few milliseconds.
 fn each(mut check: impl FnMut(&str, &Trace, &Index, &Picture)) {
     for scene in scenes::ALL {
         let mut engine = RunSpec::of(scene).start();
@@ -58,7 +59,7 @@ fn no_mark_stands_farther_from_its_time_than_its_own_width() {
             }
             piled += 1;
         }
-        // An arrow that is whole tells how long its message took.
+        // An unclipped arrow must accurately show how long its message took.
         let whole = picture.arrows.iter().filter(|arrow| arrow.kind == ArrowKind::Arrived && arrow.has_tip);
         for arrow in
             whole.filter(|arrow| picture.frame.left < arrow.from.x && arrow.from.x < picture.frame.right)
@@ -83,7 +84,7 @@ fn marks_of_one_lane_do_not_cover_one_another() {
                 .iter()
                 .take_while(|(other, next)| other == node && next.at.x - dot.at.x < least);
             for (_, next) in near {
-                // The events of one turn are one mark.
+                // Events of the same turn share one mark, so they may coincide.
                 let distance = dot.at.distance(next.at);
                 assert!(distance < 1.0 || distance >= least, "{scene}: {dot:?} and {next:?}");
             }
@@ -120,7 +121,7 @@ fn zoom_separates_what_is_not_of_one_instant() {
 
 #[test]
 fn a_stamp_stands_nearest_to_its_own_event() {
-    // Alice hears of Bob's letter and answers it in one moment: their marks touch.
+    // Alice receives Bob's letter and replies at the same instant, so the two marks touch.
     let scene = scenes::find("crossed-letters").expect("a scene");
     let mut engine = RunSpec::of(scene).start();
     while engine.step().is_ok() {}
@@ -162,7 +163,7 @@ fn where_time_runs_down_the_words_of_a_state_stand_at_its_own_lane() {
         for band in states() {
             let says = |band: &Band| band.name.split_once(": ").map(|(_, says)| says.to_owned());
             let Some(own) = says(band) else { continue };
-            // Of several that say the same nobody can tell whose words these are.
+            // Skip states with identical text, since their labels cannot be told apart.
             let mut labels = picture.labels.iter().filter(|label| label.text == own);
             let (Some(label), None) = (labels.next(), labels.next()) else { continue };
             if states().filter(|other| says(other).as_ref() == Some(&own)).count() > 1 {

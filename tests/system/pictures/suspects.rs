@@ -1,4 +1,5 @@
-//! What cannot be right in a log is marked by form and text, named in speech, and never vanishes.
+//! Tests that suspect events, which contradict the rest of an imported log, are marked by shape and text,
+//! announced to screen readers, and never omitted.
 
 use std::fmt::Write;
 
@@ -12,7 +13,8 @@ fn record(log: &str) -> Engine {
     Engine::of_record(import.executions.remove(0).trace)
 }
 
-/// Bob's second event no longer knows of Alice's, and Carol hears of it.
+/// An inconsistent log: the vector clock of Bob's second event has lost Alice's entry, and Carol receives
+/// that clock.
 const LOG: &str = "alice {\"alice\":1}\nasks\nbob {\"bob\":1, \"alice\":1}\nhears\nbob {\"bob\":2}\nanswers\n\
     carol {\"carol\":1, \"bob\":2}\nlistens\n";
 
@@ -51,7 +53,8 @@ fn suspects_in_a_crowd_stand_alone_or_are_counted() {
         let mut log = String::new();
         let mut own = 0;
         for place in 0..events {
-            // A count that two events bear is wrong; one that is left out may only be missing.
+            // Repeat a counter value to make an event suspect. A skipped value could just mean a missing
+            // event.
             own += u32::from(place % (events / wrong) != 2);
             let _ = write!(log, "a {{\"a\":{own}}}\nx{place}\n");
         }

@@ -1,4 +1,5 @@
-//! A defence is credited or blamed only for what differs in a run without it. Here that run is made by a bare engine.
+//! Tests that a defence is credited or blamed only for what differs in a run without it. The tests compute
+//! that run independently, directly on an engine.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +14,7 @@ use super::{LATENCY, RETRY, flipped, remark, watch};
 const SIGN: Flip = Flip::Defence(Defence::Sign, true);
 const NARROW: Flip = Flip::Fault(2, true);
 
-/// A playground at the start of a round.
+/// Returns a playing playground at the start of a round with the given seed and switches.
 pub fn round(seed: u64, switches: Switches) -> Playground {
     let (mut play, spec) = (flipped(&[]), shop::round(seed, switches));
     let hash = spec.start().trace().hash().short();
@@ -22,7 +23,8 @@ pub fn round(seed: u64, switches: Switches) -> Playground {
     play
 }
 
-/// The first orders of a round with these flips, as they end.
+/// Simulates the first 36 seconds of a shop round, applying each switch change at its time, and returns the
+/// resulting orders.
 fn orders(seed: u64, flips: &[(TrueTime, Flip)]) -> Vec<Order> {
     let mut engine = shop::round(seed, Switches::default()).start();
     let end = (TrueTime::ZERO + Duration::secs(36), Vec::new());
@@ -36,13 +38,15 @@ fn orders(seed: u64, flips: &[(TrueTime, Flip)]) -> Vec<Order> {
     Ledger::of(&engine).orders().to_vec()
 }
 
-/// Less is better.
+/// Returns a key for comparing how badly shop orders ended: (outcome, number of charges, duration if late,
+/// cost in cents). Lower is better.
 fn harm(order: &Order) -> (Outcome, u32, Option<Duration>, u64) {
     let lateness = order.took.filter(|_| order.outcome == Outcome::Late);
     (order.outcome, order.charges, lateness, order.cents)
 }
 
-/// Holds the remark on the replay against the two runs, and says whether there is one.
+/// Checks the remark on what would have happened without the defence `name` against the runs with and without
+/// that defence. Returns whether a remark is shown.
 fn check_remark(play: &Playground, name: &str, with: &[Order], without: &[Order], case: &str) -> bool {
     let tiles =
         play.tiles(18).tiles.into_iter().filter(|tile| tile.is_counted && tile.outcome != Outcome::Open);
@@ -134,8 +138,8 @@ fn every_verdict_and_remark_agrees_with_a_run_without_the_defence() {
         }
     }
     assert!(remarks > 400, "{remarks}");
-    // Luck earns nothing: Batch moves losses and attacks to other orders, and prevents none. But a batched order may
-    // be done before the bank moves.
+    // A defence gets no credit for luck: Batch only shifts losses and attacks to other orders. It does help
+    // against topology changes, because a batched order may finish before the bank moves.
     let list = |pairs: BTreeSet<String>| Vec::from_iter(pairs).join(", ");
     assert_eq!(
         [list(credited), list(blamed)],
@@ -201,7 +205,7 @@ fn a_punctual_order_is_not_credited_to_a_defence_that_it_did_not_need() {
     for (flips, is_credited) in [(&[NARROW, compress][..], true), (&[NARROW, compress, batch], false)] {
         let mut switches = Switches::default();
         flips.iter().for_each(|&flip| switches.apply(flip));
-        // A later round has its defences as settings.
+        // Also test defences that are part of the initial settings, as they are in later rounds.
         for mut play in [flipped(flips), round(1, switches)] {
             watch(&mut play, 20);
             play.update(PlayMsg::Open(play.ledger().orders().len() as u32 - 3));

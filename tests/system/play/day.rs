@@ -1,4 +1,5 @@
-//! The last dare: its choices, its scores and its link.
+//! Tests the playground's last dare, a scored day of orders: the choice of defences, the scores and the
+//! shareable link.
 
 use lightcone::app::play::day::{self, BEST, Ending, ORDERS};
 use lightcone::app::play::{Dares, PlayMsg, Playground};

@@ -1,4 +1,5 @@
-//! What the idempotency key does is seen in the sentence, the world, the tiles and the diagram.
+//! Tests that the effect of the idempotency key is visible in the caption, the world view, the order tiles
+//! and the diagram.
 
 use std::collections::BTreeSet;
 

@@ -1,5 +1,5 @@
-//! An order's diagram: every message is there with its label, and its cones agree with the run's causality. The strip
-//! folds tries and shortens waits until it can be read.
+//! Tests the diagram of a shop order: every message is drawn and labelled, and the causal cones match the
+//! run. The compact version, called the strip, collapses retries and shortens waits until it is legible.
 
 use lightcone::analysis::Causality;
 use lightcone::app::play::{PlayMsg, Playground};
@@ -18,7 +18,8 @@ pub const DESK: Viewport = Viewport { size: (830.0, 480.0), is_vertical: false, 
 pub const STRIP: Viewport = Viewport { size: (830.0, 170.0), is_vertical: false, can_scroll: false };
 pub const PHONE: Viewport = Viewport { size: (374.0, 420.0), is_vertical: true, can_scroll: true };
 
-/// Each fault alone, with its tempting defence and with those that help; and everything on.
+/// Returns the switch combinations to test: each fault alone, with a tempting but inadequate defence, and
+/// with the defences that help. The last combination enables every fault and defence.
 pub fn cases() -> Vec<Vec<Flip>> {
     use Defence::{Backoff, Batch, Compress, Key, Lookup, Negotiate, Retry, Sign};
     let defences: [[&[Defence]; 3]; 8] = [
@@ -39,7 +40,8 @@ pub fn cases() -> Vec<Vec<Flip>> {
     singles.chain([case(0..8, &Defence::ALL)]).collect()
 }
 
-/// Shows the strip of each order of a seeded run, as it stands at that order's last event.
+/// Calls `check` with the compact diagram of each settled order in a seeded run, as of that order's last
+/// event.
 fn for_each_strip(seed: u64, flips: &[Flip], mut check: impl FnMut(&Playground, &Exchange)) {
     let mut switches = Switches::default();
     flips.iter().for_each(|&flip| switches.apply(flip));
@@ -116,7 +118,7 @@ fn the_strip_accounts_for_every_try_and_marks_the_waits_that_it_shortens() {
     assert!(folded > 50, "{folded}");
 }
 
-/// Opens each settled order of a run with these flips.
+/// Runs the shop with the given switch changes, then opens each settled order and calls `check`.
 fn for_each_order(flips: &[Flip], mut check: impl FnMut(&Playground)) {
     let mut play = flipped(flips);
     play.update(PlayMsg::Tick(Duration::secs(70)));
@@ -203,7 +205,8 @@ fn orders_share_one_time_scale_wherever_seconds_are_marked() {
                 if !viewport.can_scroll && !drawing.layers.iter().flatten().any(is_second) {
                     continue;
                 }
-                // Ann's first and last event.
+                // The first and last dots are both on Ann's lane, so their distance represents the order's
+                // duration.
                 scales.push(dots[0].1.distance(dots[dots.len() - 1].1) / took.0 as f64);
             }
         });

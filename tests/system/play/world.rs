@@ -1,4 +1,5 @@
-//! The picture of the shop in a crowd: its texts are whole, and a queue is a row with a count.
+//! Tests the shop's world view under heavy traffic: no text is covered, and a queue is drawn as a row with a
+//! count.
 
 use std::collections::BTreeSet;
 
@@ -13,12 +14,13 @@ use super::{FRAME, LATENCY, LOSS, RETRY, WORLD, flipped};
 use crate::players::flaws::{Flaw, Rules, Survey, box_of, figures, flaws, words};
 
 const NARROW: Flip = Flip::Fault(2, true);
-/// The picture in a window of 390 × 664.
+/// Width and height of the picture, in pixels, in a 390 × 664 browser window.
 const LOW: (f64, f64) = (374.0, 98.0);
 const SIZES: [((f64, f64), &str); 4] =
     [(WORLD, "wide"), (LOW, "low phone"), ((374.0, 150.0), "phone"), ((374.0, 260.0), "tall phone")];
 
-/// A message whose words would be covered is a dot.
+/// Returns whether `figure` is a message. A message is drawn as a labelled chip, or as a dot if its text
+/// would be covered.
 fn is_message(figure: &Figure) -> bool {
     matches!(figure.class, "chip" | "dot")
 }
@@ -71,7 +73,7 @@ fn a_queue_is_a_row_whose_count_has_all_that_are_not_drawn() {
         let (engine, now) = (play.round().engine(), play.round().now());
         let held = engine.in_flight().into_iter().filter(|packet| packet.held_by.is_some());
         let queue = BTreeSet::from_iter(held.map(|packet| packet.message));
-        // One that has just been sent still slides to its place.
+        // A message that has just been sent is still sliding to its position in the queue.
         let sent = |message| engine.trace().at(engine.trace().sent(message).expect("it was sent"));
         let is_still = queue.iter().all(|message| sent(*message) + Duration::millis(300) <= now);
         for (size, name) in SIZES {

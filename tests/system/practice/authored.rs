@@ -1,22 +1,24 @@
-//! Problems on an author's figure: their keys, what the linter says of them, and the remark on total order.
+//! Tests practice problems based on an author's figure: their answer keys, the linter's diagnostics, and the
+//! explanatory note on total order.
 
 use lightcone::analysis::practice::{Answer, Kind, Problem, Size};
 use lightcone::app::lesson_file;
 use lightcone::diagram::Tone;
 use lightcone_app::practice::{Attempt, Feedback, authored};
 
-/// Sam receives the reply before the call.
+/// The source of a figure in which Sam receives a reply before the call that caused it.
 const OVERTAKEN: &str = "lanes Pia, Quin, Sam\nPia -> Quin, Sam as call\nQuin receives call\nQuin -> Sam as reply\n\
                          Sam receives reply\nSam receives call\n";
 
-/// The report on a lesson whose figure begins on line 6.
+/// Lints a lesson with one problem of the given `kind` on `figure`, and returns the report. The figure starts
+/// on line 6 of the lesson.
 fn lint(kind: &str, figure: &str) -> String {
     let text =
         format!("# T\n\n## A {{#a}}\n\n```figure\n{}\n```\n\n```problem\nkind: {kind}\n```\n", figure.trim());
     lesson_file::lint("t.md", &text).to_string()
 }
 
-/// The problem on the figure of a built-in lesson's step.
+/// Creates a practice problem from the figure in a step of a built-in lesson.
 fn of_step(lesson: &str, step: &str, kind: Kind, ask: &str) -> Problem {
     let text = std::fs::read_to_string(crate::course::lesson_path(lesson)).expect("the lesson");
     let (_, rest) = text.split_once(&format!("{{#{step}}}")).expect("the step");
@@ -26,7 +28,7 @@ fn of_step(lesson: &str, step: &str, kind: Kind, ask: &str) -> Problem {
 
 #[test]
 fn only_lamports_rule_passes_the_lessons_problem() {
-    // From what a receiver had, and what its message brings.
+    // Computes a receive event's timestamp from the receiver's counter and the message's timestamp.
     type Rule = fn(u32, u32) -> u32;
     let rules: [(&str, Rule); 5] = [
         ("the higher + 1", |had, brings| had.max(brings) + 1),

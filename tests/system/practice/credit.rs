@@ -1,4 +1,4 @@
-//! Partial credit for the usual mistakes, against counts that are worked out by hand.
+//! Tests partial credit for common mistakes, against independently derived counts.
 
 use lightcone::analysis::practice::{Answer, Kind, Problem};
 use lightcone_app::practice::authored;
@@ -6,10 +6,11 @@ use lightcone_app::practice::credit::Credit;
 
 use super::addresses;
 
-/// One chain, a to f.
+/// The source of a figure whose events `a` to `f` form a single causal chain.
 const CHAIN: &str = "lanes P, Q, R\nP [a]\nP [b] -> Q [c]\nQ [d] -> R [e]\nR [f]";
 
-/// The earned parts, all parts, and the follow-on errors. Letters in the answer name events.
+/// Grades `answer` and returns `[parts earned, total parts, follow-on errors]`. Letters in `answer` are event
+/// names.
 fn credit(problem: &Problem, answer: &str) -> [usize; 3] {
     let events = problem.run.events.iter().enumerate();
     let text = events.fold(answer.to_owned(), |text, (nth, it)| text.replace(&it.name, &nth.to_string()));

@@ -1,4 +1,5 @@
-//! Problems on an author's logs or history, against keys that are worked out by hand or by trying every order.
+//! Tests practice problems based on an author's Raft logs or operation history. The expected answers are
+//! derived independently, by reasoning or by trying every interleaving.
 
 use lightcone::analysis::practice::{Answer, Kind, Problem, Size, Slip, Task};
 use lightcone::app::lesson_file;
@@ -29,12 +30,14 @@ fn verdicts(problem: &Problem) -> [bool; 3] {
 #[test]
 fn the_example_has_the_keys_that_are_worked_out_by_hand() {
     assert_eq!(lesson_file::lint("t.md", EXAMPLE).to_string(), "t.md: no problems\n");
-    // S2 and S3 refuse S1, whose last term is lower, and vote for each other. Both have 5 and 8.
+    // S2 and S3 deny their votes to S1, whose last term is lower, but vote for each other. Both have the
+    // entries of terms 5 and 8.
     let logs = example(Kind::RaftLogs, 1);
     assert_eq!(logs.key(), Answer::Logs { can_win: vec![false, true, true], safe: vec![(1, 5), (2, 8)] });
     assert_eq!(slip(&logs, "1.0.0,1.5"), Some(Slip::LongerLog));
     assert_eq!(logs.read_answer("0.1.1.0.0,1.5,2.8"), None);
-    // W(x) < R(y) < W(y) < R(x) < W(x) is a cycle, which needs both reads. No write is a cause in the other process.
+    // W(x) < R(y) < W(y) < R(x) < W(x) is a cycle that needs both reads. Neither write causally precedes an
+    // operation of the other process.
     let history = example(Kind::History, 2);
     for (answer, is_right) in [
         ("0.0.1,2", true),
@@ -68,7 +71,8 @@ fn logs_have_the_keys_of_the_raft_paper() {
     }
 }
 
-/// Whether some interleaving explains every read. An operation is whether it writes, its register and its value.
+/// Returns whether the two processes' operations can be interleaved so that every read returns its register's
+/// current value. Each operation is (is a write, register, value).
 fn interleaves(lanes: [&[(bool, usize, usize)]; 2], memory: [usize; 2]) -> bool {
     lanes.iter().all(|lane| lane.is_empty())
         || (0..2).any(|lane| {
@@ -82,7 +86,7 @@ fn interleaves(lanes: [&[(bool, usize, usize)]; 2], memory: [usize; 2]) -> bool 
 #[test]
 fn two_registers_are_sequential_if_an_interleaving_explains_them() {
     let mut seen = [0; 2];
-    // Each process writes its own register at one of three places, and makes any two reads.
+    // Each process makes any two reads, and writes its own register before, between or after them.
     for case in 0..48 * 48_usize {
         let lanes = [(0, case % 48), (1, case / 48)].map(|(own, bits)| {
             let mut lane = vec![(false, bits % 2, bits / 2 % 2), (false, bits / 4 % 2, bits / 8 % 2)];

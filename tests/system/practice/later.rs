@@ -1,4 +1,4 @@
-//! Taps and pictures of the kinds `broadcast`, `holdback`, `history` and `raft-logs`.
+//! Tests tap input and pictures for the problem kinds `broadcast`, `holdback`, `history` and `raft-logs`.
 
 use lightcone::analysis::practice::{Answer, Kind, Problem, Size, Slip};
 use lightcone_app::practice::{Attempt, Feedback, paper};
@@ -43,7 +43,8 @@ fn a_generated_figure_gives_the_same_problem_as_an_authors() {
     }
 }
 
-/// Q sends `d` while it holds `b` back, so `d` does not depend on `b`.
+/// Node Q sends message `d` while message `b` is still in its hold-back queue, so `d` does not causally
+/// depend on `b`.
 #[test]
 fn a_held_message_is_no_cause_and_a_wait_is_two_taps() {
     let source = "lanes P, Q, R\nP [a] -> Q, R as one\nP [b] -> Q, R as two\nQ [c] receives two\nQ [d] -> P, R as three\n\
