@@ -64,7 +64,7 @@ fn again(play: &mut Playground) -> (Defence, Outcome) {
 
 /// Run with `UPDATE_EXPECT=1` to regenerate the SVG files of the page's opening picture.
 #[test]
-fn the_html_holds_the_first_picture() {
+fn prerendered_opening_svgs_match_the_first_frame() {
     let play = flipped(&[]);
     let world = play.world(WORLD);
     assert_eq!((world.messages.len(), play.caption().mood, play.is_touched()), (1, Mood::Good, false));
@@ -75,7 +75,7 @@ fn the_html_holds_the_first_picture() {
 }
 
 #[test]
-fn a_message_lost_by_hand_is_lost_again_in_each_replay() {
+fn manually_dropped_message_is_dropped_again_in_each_replay() {
     let mut play = Playground::new(Dares::restore(&Dare::ALL.map(Dare::id).join(" ")), true);
     let is_paid = |_: &u32| {
         play.update(PlayMsg::Step);
@@ -114,7 +114,7 @@ fn the_run_does_not_depend_on_the_frame_rate_or_on_rewinding() {
 }
 
 #[test]
-fn after_any_use_a_link_gives_the_same_run_here_and_in_the_lab() {
+fn link_reproduces_the_run_in_playground_and_lab_after_random_input() {
     for seed in 0..6_u64 {
         let (mut play, mut state) = (flipped(&[]), seed);
         let mut below = |bound: usize| {
@@ -160,7 +160,7 @@ fn after_any_use_a_link_gives_the_same_run_here_and_in_the_lab() {
 }
 
 #[test]
-fn a_link_that_the_switches_cannot_show_is_left_to_the_lab() {
+fn playground_rejects_links_that_it_cannot_reproduce() {
     let mut play = flipped(&[LOSS]);
     let (before, link) = (hash(&play), play.link());
     let retuned =
@@ -172,7 +172,7 @@ fn a_link_that_the_switches_cannot_show_is_left_to_the_lab() {
 }
 
 #[test]
-fn the_replay_without_a_defence_counts_the_tiles_in_sight_since_its_flip() {
+fn what_if_remark_counts_visible_orders_since_the_defence_was_toggled() {
     let mut play = flipped(&[LATENCY]);
     watch(&mut play, 20);
     let begun = play.ledger().orders().len() as u32;
@@ -193,7 +193,7 @@ fn the_replay_without_a_defence_counts_the_tiles_in_sight_since_its_flip() {
 }
 
 #[test]
-fn only_the_last_two_flips_have_a_label() {
+fn only_the_last_two_switch_changes_are_labelled() {
     let labels = |play: &Playground| Vec::from_iter(play.tiles(18).flips.into_iter().map(|flip| flip.text));
     let mut play = flipped(&[LOSS, LATENCY, RETRY]);
     assert_eq!(labels(&play), ["+ Latency + Retry"]);
@@ -203,7 +203,7 @@ fn only_the_last_two_flips_have_a_label() {
 }
 
 #[test]
-fn the_sentence_holds_the_first_harmed_order_until_another_kind_of_harm_comes_or_harm_ends() {
+fn caption_stays_on_the_first_failed_order_until_the_outcome_changes() {
     for fault in 0..8 {
         let mut play = flipped(&[Flip::Fault(fault, true)]);
         // Select the last dare, because the first would switch the caption to the order that completes it.
@@ -232,7 +232,7 @@ fn the_sentence_holds_the_first_harmed_order_until_another_kind_of_harm_comes_or
 }
 
 #[test]
-fn sentence_badges_ringed_tile_and_diagram_speak_of_one_order() {
+fn caption_badges_tile_and_diagram_refer_to_the_same_order() {
     let (mut badges, mut pinned, mut faint) = (0, 0, 0);
     for flips in lanes::cases() {
         let mut play = flipped(&flips);
@@ -281,7 +281,7 @@ fn a_useless_defence_gets_no_credit_for_a_firewall_that_has_opened() {
 }
 
 #[test]
-fn a_wrong_defence_is_named_and_the_fault_is_not_held_against_it() {
+fn irrelevant_defence_is_reported_as_unhelpful_rather_than_harmful() {
     let mut play = flipped(&[Flip::Fault(7, true), RETRY]);
     watch(&mut play, 30);
     assert!(play.caption().text.starts_with("“Retry” did not help. Order"), "{:?}", play.caption());
@@ -289,7 +289,7 @@ fn a_wrong_defence_is_named_and_the_fault_is_not_held_against_it() {
 }
 
 #[test]
-fn a_harmed_order_that_began_before_the_flip_is_not_counted() {
+fn failed_order_that_started_before_the_switch_change_is_not_counted() {
     let mut play = flipped(&[Flip::Fault(5, true)]);
     watch(&mut play, 6);
     let tile = play.tiles(18).tiles[7];
@@ -297,7 +297,7 @@ fn a_harmed_order_that_began_before_the_flip_is_not_counted() {
 }
 
 #[test]
-fn a_paused_shop_asks_for_play() {
+fn caption_prompts_to_press_play_while_paused() {
     let mut play = flipped(&[]);
     [PlayMsg::Toggle, PlayMsg::Reset, PlayMsg::Flip(LOSS)].into_iter().for_each(|msg| play.update(msg));
     assert!(play.caption().text.ends_with("Watch the next orders. Press Play."));
@@ -306,7 +306,7 @@ fn a_paused_shop_asks_for_play() {
 }
 
 #[test]
-fn a_lecture_runs_in_rounds_that_keep_the_switches() {
+fn long_session_restarts_in_bounded_rounds_with_the_same_switches() {
     let mut play = flipped(&[LOSS, RETRY, Flip::Timeout(Duration::secs(3))]);
     let (switches, seed) = (play.ledger().switches(), play.link().spec.seed);
     for _ in 0..90 * 6 {
@@ -318,7 +318,7 @@ fn a_lecture_runs_in_rounds_that_keep_the_switches() {
 }
 
 #[test]
-fn a_dare_that_was_met_is_stored_and_stays_until_the_next_is_asked_for() {
+fn completed_dare_is_stored_and_shown_until_the_user_advances() {
     let mut play = Playground::new(Dares::restore("of-another-version"), true);
     let number = |play: &Playground| play.dares().card(play.ledger()).number;
     watch(&mut play, 10);
@@ -338,7 +338,7 @@ fn a_dare_that_was_met_is_stored_and_stays_until_the_next_is_asked_for() {
 }
 
 #[test]
-fn the_cure_is_named_only_after_other_defences_have_failed_too() {
+fn correct_defence_is_suggested_only_after_another_has_failed() {
     let mut play = flipped(&[LATENCY]);
     let offer = |play: &Playground| (play.caption().remedy, play.caption().hides_remedy);
     watch(&mut play, 20);
@@ -360,7 +360,7 @@ fn meet(play: &mut Playground) {
 }
 
 #[test]
-fn the_first_two_dares_are_met_within_fifteen_seconds_whenever_their_switches_are_set() {
+fn first_two_dares_complete_within_15_seconds_of_setting_their_switches() {
     let cases =
         [("", &[LOSS][..]), ("pay-for-nothing", &[LATENCY, RETRY]), ("pay-for-nothing", &[RETRY, LATENCY])];
     let mut hurried = 0;
@@ -385,7 +385,7 @@ fn the_first_two_dares_are_met_within_fifteen_seconds_whenever_their_switches_ar
 }
 
 #[test]
-fn fast_forwarding_leaves_the_run_as_it_is() {
+fn fast_forwarding_does_not_change_the_run() {
     let [mut hurried, mut slow] = [100, 50].map(|speed| {
         let mut play = flipped(&[]);
         watch(&mut play, 20);
@@ -398,7 +398,7 @@ fn fast_forwarding_leaves_the_run_as_it_is() {
 }
 
 #[test]
-fn a_tile_is_ticked_when_its_parcel_is_seen_to_arrive_and_no_harm_stands_before_its_flag() {
+fn tiles_complete_on_visible_delivery_and_failures_follow_the_switch_marker() {
     let mut play = flipped(&[]);
     for _ in 0..50 {
         play.update(PlayMsg::Tick(FRAME));
@@ -414,7 +414,7 @@ fn a_tile_is_ticked_when_its_parcel_is_seen_to_arrive_and_no_harm_stands_before_
 }
 
 #[test]
-fn each_of_the_first_dares_begins_on_a_healthy_network_names_what_is_in_its_way_and_ends_on_its_proof() {
+fn early_dares_reset_faults_hint_at_switches_and_show_the_winning_orders() {
     let mut play = flipped(&[LOSS]);
     meet(&mut play);
     play.update(PlayMsg::NextDare);

@@ -41,7 +41,7 @@ fn on_figure(kind: Kind, source: &str, ask: &str) -> Result<Problem, String> {
 }
 
 #[test]
-fn every_kind_is_solved_on_a_phone() {
+fn every_problem_kind_can_be_solved_on_a_phone() {
     for address in addresses(10) {
         let mut attempt = Attempt::new(address.problem());
         match attempt.problem.key() {
@@ -98,7 +98,7 @@ fn every_kind_is_solved_on_a_phone() {
 }
 
 #[test]
-fn no_stamps_or_events_collide_and_a_phone_shows_all_lanes() {
+fn timestamps_and_events_do_not_overlap_and_all_lanes_fit_a_phone() {
     let mut survey = Survey::new("#practice", 13);
     for address in figures(20) {
         let mut attempt = Attempt::new(address.problem());
@@ -134,7 +134,7 @@ fn no_arrow_runs_through_another_event() {
 }
 
 #[test]
-fn the_working_leaves_the_wrong_stamp_free_and_stays_until_that_is_retyped() {
+fn explanation_does_not_cover_the_wrong_timestamp_and_stays_until_retyped() {
     for address in addresses(1).filter(|address| address.kind == Kind::Vector) {
         let mut attempt = Attempt::new(address.problem());
         for (event, right) in attempt.problem.vectors().into_iter().enumerate() {
@@ -182,7 +182,7 @@ fn undo_restores_a_replaced_arrow() {
 }
 
 #[test]
-fn an_authors_figure_gives_a_problem_or_the_way_out() {
+fn authored_figure_yields_a_problem_or_an_actionable_error() {
     let with_cut = format!("{RELAY}cut C: P 2, Q 1, R 1\n");
     let overtaken = "P [a] -> Q as one\nP [b] -> Q as two\nQ [c] receives two\nQ [d] receives one\n";
     let late_marker = "P -> Q: marker\nQ -> P: money\nQ -> P: marker\n";
@@ -215,7 +215,7 @@ fn an_authors_figure_gives_a_problem_or_the_way_out() {
 }
 
 #[test]
-fn a_damaged_answer_is_refused_or_marked() {
+fn corrupt_answer_is_rejected_or_graded_without_panicking() {
     let mut marked = 0;
     for address in addresses(1) {
         let problem = address.problem();
@@ -238,7 +238,7 @@ fn a_damaged_answer_is_refused_or_marked() {
 }
 
 #[test]
-fn addresses_name_problems_and_give_way_to_a_teachers_lesson() {
+fn practice_routes_round_trip_and_yield_to_a_lesson_named_practice() {
     let parse = |fragment: &str| Route::parse(fragment, &|_| None);
     let beside_lesson =
         |fragment: &str| Route::parse(fragment, &|name| (name == "practice").then_some("practice"));

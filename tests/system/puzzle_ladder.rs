@@ -14,7 +14,7 @@ fn ladder() -> Ladder {
 }
 
 #[test]
-fn the_main_path_ends_at_the_closing_card_and_the_side_levels_lead_on_among_themselves() {
+fn main_puzzles_lead_to_the_end_card_and_side_puzzles_form_their_own_chain() {
     let ladder = ladder();
     let from =
         |id: &'static str| Vec::from_iter(std::iter::successors(Some(id), |id| ladder.after(id))).join(" ");
@@ -36,7 +36,7 @@ fn the_main_path_ends_at_the_closing_card_and_the_side_levels_lead_on_among_them
 }
 
 #[test]
-fn a_learner_goes_on_at_the_first_unbroken_puzzle_and_then_at_the_first_round_that_is_left() {
+fn learner_resumes_at_the_first_unsolved_puzzle_then_the_first_unfinished_round() {
     let (ladder, mut stored) = (ladder(), BTreeMap::new());
     let next = |stored: &BTreeMap<String, &str>| {
         let read = |key: &str| stored.get(key).map(|value| (*value).to_owned());

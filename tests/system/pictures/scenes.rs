@@ -44,7 +44,7 @@ fn each(mut check: impl FnMut(&str, &Trace, &Index, &Picture)) {
 }
 
 #[test]
-fn no_mark_stands_farther_from_its_time_than_its_own_width() {
+fn events_are_drawn_within_one_mark_width_of_their_time() {
     let (mut alone, mut piled) = (0, 0);
     each(|scene, trace, index, picture| {
         let place = |event: EventId| picture.frame.x(index.place(trace, event));
@@ -74,7 +74,7 @@ fn no_mark_stands_farther_from_its_time_than_its_own_width() {
 }
 
 #[test]
-fn marks_of_one_lane_do_not_cover_one_another() {
+fn event_marks_on_the_same_lane_do_not_overlap() {
     each(|scene, trace, _, picture| {
         let mut dots: Vec<_> = picture.dots.iter().map(|dot| (trace.node(dot.event), dot)).collect();
         dots.sort_by(|(a, one), (b, other)| a.cmp(b).then(one.at.x.total_cmp(&other.at.x)));
@@ -93,7 +93,7 @@ fn marks_of_one_lane_do_not_cover_one_another() {
 }
 
 #[test]
-fn zoom_separates_what_is_not_of_one_instant() {
+fn zooming_in_separates_merged_events_with_different_times() {
     let mut parted = 0;
     each(|scene, trace, index, picture| {
         for pile in picture.blocks.iter().filter(|block| block.form == BlockForm::Pile) {
@@ -120,7 +120,7 @@ fn zoom_separates_what_is_not_of_one_instant() {
 }
 
 #[test]
-fn a_stamp_stands_nearest_to_its_own_event() {
+fn timestamp_label_is_nearest_to_its_own_event() {
     // Alice receives Bob's letter and replies at the same instant, so the two marks touch.
     let scene = scenes::find("crossed-letters").expect("a scene");
     let mut engine = RunSpec::of(scene).start();
@@ -149,7 +149,7 @@ fn a_stamp_stands_nearest_to_its_own_event() {
 }
 
 #[test]
-fn where_time_runs_down_the_words_of_a_state_stand_at_its_own_lane() {
+fn state_label_is_nearest_to_its_own_lane_in_vertical_diagrams() {
     let mut seen = 0;
     for scene in scenes::ALL {
         let mut engine = RunSpec::of(scene).start();
@@ -182,7 +182,7 @@ fn where_time_runs_down_the_words_of_a_state_stand_at_its_own_lane() {
 }
 
 #[test]
-fn the_numbers_at_operations_are_an_order_that_keeps_a_weaker_promise() {
+fn operations_are_numbered_in_an_order_that_satisfies_the_consistency_level() {
     let spec = RunSpec::of(scenes::find("two-questions").expect("a scene"));
     let spec = spec.with_dials(&[("two-questions.line", "holds")]).expect("a dial of the scene");
     let mut engine = spec.start();
@@ -220,7 +220,7 @@ fn the_numbers_at_operations_are_an_order_that_keeps_a_weaker_promise() {
 }
 
 #[test]
-fn an_open_outage_lasts_to_the_present_that_is_shown() {
+fn ongoing_outage_extends_to_the_displayed_time() {
     let mut engine = RunSpec::of(scenes::OPENING).start();
     engine.act(&Act::Crash(NodeId(0))).expect("the node is up");
     let mut view = View::new(900.0, 500.0);

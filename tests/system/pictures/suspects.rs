@@ -23,7 +23,7 @@ fn drawn(engine: &Engine, axis: Axis) -> Picture {
 }
 
 #[test]
-fn a_suspect_event_and_its_messages_are_marked_and_named() {
+fn inconsistent_log_event_and_its_messages_are_marked_as_suspect() {
     let engine = record(LOG);
     let trace = engine.trace();
     let [suspect] = trace.suspects() else { panic!("one event cannot be right: {:?}", trace.suspects()) };
@@ -48,7 +48,7 @@ fn a_suspect_event_and_its_messages_are_marked_and_named() {
 }
 
 #[test]
-fn suspects_in_a_crowd_stand_alone_or_are_counted() {
+fn suspect_events_in_a_dense_log_are_drawn_or_counted() {
     for (events, wrong) in [(30_000_u32, 3_u32), (30_000, 10_000)] {
         let mut log = String::new();
         let mut own = 0;

@@ -161,7 +161,7 @@ fn assert_no_change(play: &Playground) {
 }
 
 #[test]
-fn sign_gets_no_credit_when_the_firewall_opens_or_a_storm_goes_on() {
+fn signing_gets_no_credit_for_an_opened_firewall_or_in_a_retry_storm() {
     let key = Flip::Defence(Defence::Key, true);
     for (flips, wait) in [(&[Flip::Fault(5, true)][..], 9), (&[NARROW, RETRY, key], 15)] {
         let mut play = flipped(flips);
@@ -183,7 +183,7 @@ fn sign_gets_no_credit_when_the_firewall_opens_or_a_storm_goes_on() {
 }
 
 #[test]
-fn the_replay_loses_what_the_visitor_lost() {
+fn comparison_run_drops_the_messages_that_the_user_dropped() {
     for flips in [&[SIGN][..], &[LATENCY, SIGN], &[NARROW, SIGN]] {
         let mut play = flipped(flips);
         for _ in 0..6 {

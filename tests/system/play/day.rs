@@ -24,7 +24,7 @@ fn ended(play: &mut Playground) -> Ending {
 }
 
 #[test]
-fn one_choice_of_all_reaches_the_best_score_and_it_is_not_the_obvious_one() {
+fn only_one_non_obvious_set_of_defences_reaches_the_best_score() {
     let (mut play, mut scores) = (begun("", &[]), Vec::new());
     for choice in (0..256_u32).filter(|choice| choice.count_ones() <= 3) {
         let chosen =
@@ -49,7 +49,7 @@ fn one_choice_of_all_reaches_the_best_score_and_it_is_not_the_obvious_one() {
 }
 
 #[test]
-fn the_day_is_the_same_however_it_is_played() {
+fn day_result_is_the_same_whether_watched_or_skipped() {
     let (mut watched, mut skipped) = (begun("", &[Retry, Key, Batch]), begun("", &[Batch, Key, Retry]));
     for (flip, says) in [
         (Flip::Defence(Sign, true), "Only three"),
@@ -90,7 +90,7 @@ fn the_day_is_the_same_however_it_is_played() {
 }
 
 #[test]
-fn it_follows_the_seven_stored_dares_and_keeps_the_record() {
+fn day_is_the_eighth_dare_and_stores_the_best_score() {
     let seven = Dare::ALL.map(Dare::id).join(" ");
     let card = |stored: &str| {
         let play = Playground::new(Dares::restore(stored), false);
@@ -115,7 +115,7 @@ fn it_follows_the_seven_stored_dares_and_keeps_the_record() {
 }
 
 #[test]
-fn any_dare_can_be_chosen_and_another_than_the_day_leaves_it() {
+fn any_dare_can_be_selected_and_selecting_another_exits_the_day() {
     let mut play = begun(Dare::PayTwice.id(), &[]);
     let met = play.dares().list().into_iter().map(|(_, is_met)| is_met);
     assert!(met.eq((0..Dares::COUNT).map(|place| place == 1)));
@@ -128,7 +128,7 @@ fn any_dare_can_be_chosen_and_another_than_the_day_leaves_it() {
 }
 
 #[test]
-fn a_negative_score_is_kept_and_a_friends_is_named_before_and_after_the_day() {
+fn negative_score_is_stored_and_friends_score_is_shown_before_and_after() {
     let mut play = begun("", &[]);
     assert_eq!((play.challenge(), ended(&mut play).score), (None, -11));
     let link = day::write(Dares::restore(&play.dares().store()).record());
@@ -147,7 +147,7 @@ fn a_negative_score_is_kept_and_a_friends_is_named_before_and_after_the_day() {
 }
 
 #[test]
-fn the_ending_names_the_worst_outcome_and_a_wrong_charge_its_try() {
+fn captions_name_the_worst_outcome_and_the_wrongly_charged_attempt() {
     for (defences, says) in [
         ([Retry, Backoff, Compress], "11 × “paid twice”"),
         ([Retry, Key, Sign], "20 × “late”"),

@@ -58,7 +58,7 @@ fn for_each_strip(seed: u64, flips: &[Flip], mut check: impl FnMut(&Playground, 
 }
 
 #[test]
-fn the_strip_can_be_read_whatever_is_on() {
+fn compact_diagram_is_legible_with_each_fault_and_defence() {
     let mut survey = Survey::new("#play strip", 19);
     for flips in cases() {
         let (mut labels, mut missing) = (0, 0);
@@ -94,7 +94,7 @@ fn the_strip_can_be_read_whatever_is_on() {
 }
 
 #[test]
-fn the_strip_accounts_for_every_try_and_marks_the_waits_that_it_shortens() {
+fn compact_diagram_counts_every_attempt_and_marks_shortened_waits() {
     let mut folded = 0;
     for flips in [&[LOSS, RETRY][..], &[Flip::Fault(7, true), RETRY]] {
         for_each_strip(1, flips, |play, exchange| {
@@ -132,7 +132,7 @@ fn for_each_order(flips: &[Flip], mut check: impl FnMut(&Playground)) {
 }
 
 #[test]
-fn every_message_loss_and_note_has_a_label_that_covers_no_other() {
+fn every_message_loss_and_note_has_a_non_overlapping_label() {
     let mut survey = Survey::new("#play order", 7);
     let faults: Vec<Flip> = (0..8).map(|fault| Flip::Fault(fault, true)).collect();
     let defences = Defence::ALL.map(|defence| Flip::Defence(defence, true));
@@ -157,7 +157,7 @@ fn every_message_loss_and_note_has_a_label_that_covers_no_other() {
 }
 
 #[test]
-fn no_chip_in_the_strip_stands_on_a_neighbouring_arrow() {
+fn compact_diagram_labels_do_not_cover_neighbouring_arrows() {
     let mut play = flipped(&[]);
     let axis = play.lanes().unwrap().axis;
     play.update(PlayMsg::Open(3));
@@ -181,7 +181,7 @@ fn no_chip_in_the_strip_stands_on_a_neighbouring_arrow() {
 }
 
 #[test]
-fn an_open_order_that_is_given_up_needs_no_scrolling_on_a_desk() {
+fn diagram_of_an_abandoned_order_fits_a_desktop_without_scrolling() {
     let mut given_up = 0;
     for_each_order(&[Flip::Fault(0, true)], |play| {
         given_up += usize::from(play.open_order().unwrap().took.is_none());
@@ -219,7 +219,7 @@ fn orders_share_one_time_scale_wherever_seconds_are_marked() {
 }
 
 #[test]
-fn cones_hold_only_true_causes_and_all_of_them_for_an_order_that_ran_alone() {
+fn causal_cones_are_always_sound_and_are_complete_for_isolated_orders() {
     let mut concurrent = 0;
     for_each_order(&[LATENCY, Flip::Fault(3, true), RETRY], |play| {
         let (exchange, causality) = (play.lanes().unwrap(), Causality::of(play.round().engine().trace()));

@@ -26,7 +26,7 @@ fn is_message(figure: &Figure) -> bool {
 }
 
 #[test]
-fn no_text_is_covered_in_any_frame_of_a_crowd() {
+fn no_text_is_covered_in_any_frame_under_heavy_traffic() {
     for (flips, size) in [
         (&[LATENCY, RETRY][..], SIZES[2].0),
         (&[LOSS, NARROW, RETRY], SIZES[2].0),
@@ -49,7 +49,7 @@ fn no_text_is_covered_in_any_frame_of_a_crowd() {
 }
 
 #[test]
-fn the_picture_has_no_flaw_whatever_is_on() {
+fn world_view_has_no_layout_flaws_with_any_fault_or_defence() {
     let mut survey = Survey::new("#play", 1);
     let all = Vec::from_iter((0..8).map(|fault| Flip::Fault(fault, true)).chain([RETRY]));
     let crowds = [vec![LOSS, LATENCY, NARROW, RETRY, Flip::Defence(Defence::Key, true)], all];
@@ -66,7 +66,7 @@ fn the_picture_has_no_flaw_whatever_is_on() {
 }
 
 #[test]
-fn a_queue_is_a_row_whose_count_has_all_that_are_not_drawn() {
+fn queue_is_drawn_as_a_row_with_a_count_of_omitted_messages() {
     let (mut play, mut longest) = (flipped(&[LOSS, NARROW, RETRY]), 0);
     for _ in 0..100 {
         play.update(PlayMsg::Tick(Duration::millis(300)));

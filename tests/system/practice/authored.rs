@@ -27,7 +27,7 @@ fn of_step(lesson: &str, step: &str, kind: Kind, ask: &str) -> Problem {
 }
 
 #[test]
-fn only_lamports_rule_passes_the_lessons_problem() {
+fn timestamp_problem_accepts_only_the_correct_lamport_rule() {
     // Computes a receive event's timestamp from the receiver's counter and the message's timestamp.
     type Rule = fn(u32, u32) -> u32;
     let rules: [(&str, Rule); 5] = [
@@ -54,7 +54,7 @@ fn only_lamports_rule_passes_the_lessons_problem() {
 }
 
 #[test]
-fn rings_on_a_missed_events_cone_have_that_cones_colour() {
+fn feedback_rings_use_the_colour_of_the_relevant_causal_cone() {
     let problem = of_step("crossed-letters", "find-concurrent", Kind::Relation, "concurrent g");
     let event = |name: &str| problem.run.events.iter().position(|it| it.name == name).expect("an event");
     for (chosen, ringed, tone, word) in [("f", "c", Tone::Future, "Amber"), ("b", "e", Tone::Past, "Blue")] {
@@ -67,7 +67,7 @@ fn rings_on_a_missed_events_cone_have_that_cones_colour() {
 }
 
 #[test]
-fn the_key_on_the_order_of_delivery_follows_delivers() {
+fn delivery_order_answer_key_respects_explicit_deliver_events() {
     let in_order = "P -> Q as one\nP -> Q as two\nQ receives one\nQ receives two\n";
     for (figure, deliveries, wanted) in [
         (OVERTAKEN, "", [true, false, true]),
@@ -87,7 +87,7 @@ fn the_key_on_the_order_of_delivery_follows_delivers() {
 }
 
 #[test]
-fn the_linter_names_what_a_problem_refuses_or_leaves_out_as_it_is_written() {
+fn linter_quotes_figure_elements_that_a_problem_rejects_or_omits() {
     let overtaking = "P -> Q as first: marker\nQ -> P: note\nP -> Q: coins\nQ receives first\nQ -> P: marker";
     let twice = format!("{OVERTAKEN}Sam delivers call\nSam delivers call");
     for (kind, figure, wanted) in [
@@ -120,7 +120,7 @@ fn the_linter_names_what_a_problem_refuses_or_leaves_out_as_it_is_written() {
 }
 
 #[test]
-fn total_order_without_causal_order_comes_with_the_reason() {
+fn feedback_explains_total_order_without_causal_order() {
     let has_remark = |attempt: &Attempt| attempt.caption().contains("its sender too");
     let mut remarks = 0;
     for seed in 1..=12 {
@@ -143,7 +143,7 @@ fn total_order_without_causal_order_comes_with_the_reason() {
 }
 
 #[test]
-fn a_right_drawing_colours_the_events_that_show_its_property() {
+fn correct_drawing_highlights_the_events_that_show_the_required_property() {
     for seed in 1..=10 {
         let mut attempt = Attempt::new(Problem::generate(Kind::Construct, Size::Medium, seed));
         let coloured =

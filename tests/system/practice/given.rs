@@ -28,7 +28,7 @@ fn verdicts(problem: &Problem) -> [bool; 3] {
 }
 
 #[test]
-fn the_example_has_the_keys_that_are_worked_out_by_hand() {
+fn example_lesson_has_the_expected_answer_keys() {
     assert_eq!(lesson_file::lint("t.md", EXAMPLE).to_string(), "t.md: no problems\n");
     // S2 and S3 deny their votes to S1, whose last term is lower, but vote for each other. Both have the
     // entries of terms 5 and 8.
@@ -54,7 +54,7 @@ fn the_example_has_the_keys_that_are_worked_out_by_hand() {
 }
 
 #[test]
-fn logs_have_the_keys_of_the_raft_paper() {
+fn raft_log_answer_keys_match_the_raft_paper() {
     let figure_7 = "L: 1 1 1 4 4 5 5 6 6 6\na: 1 1 1 4 4 5 5 6 6\nb: 1 1 1 4\nc: 1 1 1 4 4 5 5 6 6 6 6\n\
                     d: 1 1 1 4 4 5 5 6 6 6 7 7\ne: 1 1 1 4 4 4 4\nf: 1 1 1 2 2 2 3 3 3 3 3";
     for (source, key) in [
@@ -84,7 +84,7 @@ fn interleaves(lanes: [&[(bool, usize, usize)]; 2], memory: [usize; 2]) -> bool 
 }
 
 #[test]
-fn two_registers_are_sequential_if_an_interleaving_explains_them() {
+fn sequential_consistency_verdict_matches_brute_force_on_two_registers() {
     let mut seen = [0; 2];
     // Each process makes any two reads, and writes its own register before, between or after them.
     for case in 0..48 * 48_usize {
@@ -114,7 +114,7 @@ fn two_registers_are_sequential_if_an_interleaving_explains_them() {
 }
 
 #[test]
-fn histories_have_the_verdicts_of_the_textbooks() {
+fn consistency_verdicts_match_textbook_histories() {
     for (source, wanted) in [
         ("P1: W(x)a\nP2: W(x)b\nP3: R(x)b R(x)a\nP4: R(x)b R(x)a", [false, true, true]),
         ("P1: W(x)a\nP2: W(x)b\nP3: R(x)b R(x)a\nP4: R(x)a R(x)b", [false, false, true]),
@@ -136,7 +136,7 @@ fn histories_have_the_verdicts_of_the_textbooks() {
 }
 
 #[test]
-fn other_spellings_give_the_same_problem() {
+fn alternative_log_and_history_notations_parse_to_the_same_problem() {
     let logs = "Index: 1 2 3\r\nS1 = [5, 6, 7] # longest\r\n\r\n| S2 | 5 | 8 | |\nS3\t5\u{a0}8";
     assert_eq!(given(Kind::RaftLogs, logs), example(Kind::RaftLogs, 1));
     let history = "P1: w(x,1); r(y) -> 0\r\n-----\n| P2 | write(y=1) | R(x)=0 |";
@@ -144,7 +144,7 @@ fn other_spellings_give_the_same_problem() {
 }
 
 #[test]
-fn a_slip_is_refused_with_its_line() {
+fn invalid_log_or_history_is_rejected_with_its_line_number() {
     for (kind, source, line, says) in [
         (Kind::RaftLogs, "", 0, "2 to 7 logs"),
         (Kind::RaftLogs, "Figure 7\nS1: 5\nS2: 5", 1, "no server"),

@@ -8,7 +8,7 @@ use super::{addresses, on_figure, tap};
 use crate::players::flaws::{Rules, Survey, hard_to_hit};
 
 #[test]
-fn the_parts_of_a_sheet_lie_apart_and_can_be_hit_with_a_finger() {
+fn tap_targets_do_not_overlap_and_are_large_enough_for_a_finger() {
     let mut survey = Survey::new("#practice sheet", 4);
     for address in addresses(10).filter(|address| !address.kind.has_figure()) {
         let attempt = Attempt::new(address.problem());
@@ -29,7 +29,7 @@ fn the_parts_of_a_sheet_lie_apart_and_can_be_hit_with_a_finger() {
 }
 
 #[test]
-fn a_generated_figure_gives_the_same_problem_as_an_authors() {
+fn generated_problem_round_trips_through_the_figure_notation() {
     for address in addresses(4).filter(|address| matches!(address.kind, Kind::Broadcast | Kind::Holdback)) {
         let problem = address.problem();
         let drawn = Problem::on_figure(address.kind, to_run(&from_run(&problem.run)).expect("a figure"), "")
@@ -46,7 +46,7 @@ fn a_generated_figure_gives_the_same_problem_as_an_authors() {
 /// Node Q sends message `d` while message `b` is still in its hold-back queue, so `d` does not causally
 /// depend on `b`.
 #[test]
-fn a_held_message_is_no_cause_and_a_wait_is_two_taps() {
+fn held_back_message_is_not_a_dependency_and_two_taps_enter_a_wait() {
     let source = "lanes P, Q, R\nP [a] -> Q, R as one\nP [b] -> Q, R as two\nQ [c] receives two\nQ [d] -> P, R as three\n\
                   R [e] receives three\nR [f] receives one\nR [g] receives two\nQ [h] receives one\nP [i] receives three\n";
     let mut attempt = Attempt::new(on_figure(Kind::Holdback, source, "").expect("it suits"));
@@ -75,7 +75,7 @@ fn a_held_message_is_no_cause_and_a_wait_is_two_taps() {
 }
 
 #[test]
-fn a_history_that_is_called_not_sequential_takes_one_tap_in_place_of_an_order() {
+fn answering_not_sequential_asks_for_one_operation_instead_of_an_ordering() {
     let mut attempt = Attempt::new(Problem::generate(Kind::History, Size::Small, 0));
     let chosen =
         |attempt: &Attempt| Vec::from_iter((0..5).filter(|&part| attempt.has_part(&attempt.answer, part)));
