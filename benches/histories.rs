@@ -1,6 +1,7 @@
-//! How long it takes to judge the histories of `tests/histories` and generated ones, on one thread, from their text to the verdict.
+//! Measures single-threaded consistency checking, from parsing to verdict, on the histories in
+//! `tests/histories` and on generated ones.
 //!
-//! Run `cargo bench --bench histories` in this folder. The figures are in `docs/performance.md`.
+//! Run `cargo bench --bench histories` in this folder. The results are in `docs/performance.md`.
 
 mod common {
     pub mod histories;
@@ -13,22 +14,22 @@ use common::turns::{row, time};
 use lightcone::analysis::history::{Budget, Checker, History, Level};
 use lightcone::formats::{Options, import};
 
-/// How often each is done; the fastest counts.
+/// Number of repetitions of each measurement. The fastest is reported.
 const ROUNDS: usize = 10;
 
-/// What is done with a history.
+/// An operation on a parsed history whose run time is measured.
 type Judge<'a> = &'a dyn Fn(&History) -> usize;
 
 fn read(text: &[u8]) -> History {
     History::of(&import(text, &Options::default()).expect("a history").executions[0].trace)
 }
 
-/// The milliseconds of the fastest round.
+/// Runs `work` repeatedly and returns its fastest time in milliseconds.
 fn fastest<T>(work: impl Fn() -> T) -> f64 {
     (0..ROUNDS).map(|_| time(&work)).min().unwrap_or_default().as_secs_f64() * 1e3
 }
 
-/// What `check --only` does.
+/// Returns the milliseconds needed to parse a history and check only linearizability, as `check --only` does.
 fn only(text: &str, is_stale: bool) -> f64 {
     fastest(|| {
         let history = read(text.as_bytes());

@@ -1,6 +1,6 @@
-//! What it costs to have a long run: to go to any place of it, to keep it, to hash it, and to ask what caused what.
+//! Measures the costs of a long run: seeking, memory use, hashing and causality queries.
 //!
-//! Run `cargo bench --bench long_runs` in this folder. The figures are in `docs/performance.md`.
+//! Run `cargo bench --bench long_runs` in this folder. The results are in `docs/performance.md`.
 
 mod common {
     #[expect(dead_code, reason = "the turns are those of another benchmark")]
@@ -20,13 +20,13 @@ use lightcone::analysis::{Causality, Stamps};
 use lightcone::base::EventId;
 use lightcone::sim::{Engine, Position, Recording, Setup, Trace};
 
-/// How many events the run has that is sought through.
+/// Number of events in the run used for the seek benchmark.
 const SOUGHT: usize = 100_000;
 
-/// How many events the run has whose memory is measured.
+/// Number of events in the run used for the memory and query benchmarks.
 const LONG: usize = 1_000_000;
 
-/// How many places are sought, and how many questions of each kind are timed together.
+/// Number of seeks to time. `ASKED` is the number of queries of each kind.
 const SEEKS: usize = 2_000;
 const ASKED: usize = 100_000;
 
@@ -61,14 +61,14 @@ fn speeds(c: &mut Criterion, trace: &Trace, causality: &Causality, stamps: &Stam
     group.finish();
 }
 
-/// The run until it has so many events.
+/// Runs the simulation until its trace has at least `events` events.
 fn run_of(setup: &Arc<Setup>, events: usize) -> Engine {
     let mut engine = Engine::new(Arc::clone(setup));
     while engine.trace().len() < events && engine.step().is_ok() {}
     engine
 }
 
-/// Goes to places all over a run, and prints how long the slowest hundredth takes.
+/// Seeks to random positions in a run, and prints the median and 99th percentile times.
 fn seek(what: &str, setup: &Arc<Setup>) {
     let mut run = Recording::new(Arc::clone(setup));
     let whole = time(|| while run.engine().trace().len() < SOUGHT && run.step().is_ok() {});
@@ -87,7 +87,7 @@ fn seek(what: &str, setup: &Arc<Setup>) {
     );
 }
 
-/// Prints what a long run takes of memory and of time to hash.
+/// Prints a long trace's memory use per event, and the time needed to index and hash it.
 fn keep(trace: &Trace, causality: &Causality, stamps: &Stamps) {
     let each = |bytes: usize| format!("{:.1}", bytes as f64 / trace.len() as f64);
     row("W2, trace, bytes an event with payloads", &each(trace.memory()), "at most 96");
@@ -98,7 +98,8 @@ fn keep(trace: &Trace, causality: &Causality, stamps: &Stamps) {
     row("W2, hash of a million events", &ms(time(|| trace.hash())), "");
 }
 
-/// Prints how long questions take, the slowest hundredth of them where one alone can be timed.
+/// Prints the mean time of a happens-before query, and the median and 99th percentile time of a timestamp
+/// query.
 fn ask(trace: &Trace, causality: &Causality, stamps: &Stamps) {
     let mut state = 2;
     let mut event = || EventId((scramble(&mut state) % trace.len() as u64) as u32);

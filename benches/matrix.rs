@@ -1,6 +1,6 @@
-//! The time to count the whole fault matrix on one core, and to shrink a long failing run.
+//! Measures the time to compute the whole fault matrix on one core, and to shrink a long failing run.
 //!
-//! Run `cargo bench --bench matrix` in this folder. The figures are in `docs/performance.md`.
+//! Run `cargo bench --bench matrix` in this folder. The results are in `docs/performance.md`.
 
 mod common {
     #[expect(dead_code, reason = "`compare` is used by other benchmarks")]
@@ -16,10 +16,10 @@ use lightcone::explore::{Row, Sweep, shrink};
 use lightcone::scenes::{Claim, RunSpec, Scope, Verdict};
 use lightcone::sim::{Settings, Tape};
 
-/// Runs of each cell, as in the page.
+/// Number of runs per cell of the fault matrix, the same as in the web page.
 const RUNS: u64 = 1_000;
 
-/// A claim that no single effect breaks, so shrinking has to keep ten of them.
+/// A claim that takes ten packet losses to violate, so that shrinking must keep ten of them.
 static FEW_ARE_LOST: Claim = Claim {
     id: "few-are-lost",
     says: "Fewer than ten packets are lost.",

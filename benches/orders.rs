@@ -1,6 +1,7 @@
-//! Steps a second of a search through the scenes' own programs, on one thread.
+//! Measures the single-threaded throughput, in transitions per second, of searching the interleavings of
+//! built-in scenes.
 //!
-//! Run `cargo bench --bench orders` in this folder. The figures are in `docs/performance.md`.
+//! Run `cargo bench --bench orders` in this folder. The results are in `docs/performance.md`.
 
 mod common {
     #[expect(dead_code, reason = "two things that take turns are another benchmark's")]
@@ -16,10 +17,10 @@ use lightcone::faults;
 use lightcone::scenes::RunSpec;
 use lightcone::sim::{Settings, Tape};
 
-/// How many states are seen at most.
+/// Maximum number of states that each search explores.
 const STATES: usize = 3_000_000;
 
-/// The same system, whose steps are counted.
+/// Wraps a state space and counts the transitions taken.
 struct Counted<'a>(&'a Orders, &'a Cell<u64>);
 
 impl System for Counted<'_> {
@@ -44,7 +45,7 @@ impl System for Counted<'_> {
     }
 }
 
-/// A scene, its dials, and what may go wrong.
+/// A benchmark case, as (scene ID, parameter values, fault budget).
 type Case = (&'static str, &'static [(&'static str, i64)], Powers);
 
 fn main() {

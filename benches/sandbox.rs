@@ -1,6 +1,6 @@
-//! Turns a second in the sandbox: a learner's text interpreted, against the same text compiled, on the same engine.
+//! Compares the engine turns per second of a sandbox program when interpreted and when compiled natively.
 //!
-//! Run `cargo bench --bench sandbox` in this folder. The figures are in `docs/performance.md`.
+//! Run `cargo bench --bench sandbox` in this folder. The results are in `docs/performance.md`.
 
 mod common {
     pub mod compiled;
@@ -18,7 +18,7 @@ use lightcone::base::Seed;
 use lightcone::scenes::{RunSpec, sandbox};
 use lightcone::sim::{Engine, Settings, Setup};
 
-/// How often each side does all runs. The fastest time counts.
+/// Number of times that the interpreted and compiled versions each repeat all runs. The fastest is reported.
 const ROUNDS: usize = 10;
 
 fn main() {
@@ -27,7 +27,8 @@ fn main() {
     measure("Paxos", paxos::TEXT, &["reliable"], 1_000, paxos::compile);
 }
 
-/// Runs a text with so many seeds. As in a search, some runs have faults: here every second one.
+/// Benchmarks a sandbox program, interpreted and compiled, over `seeds` runs. Every second run has faults, to
+/// resemble a search.
 fn measure(name: &str, text: &str, faults: &[&str], seeds: u64, compile: fn(Setup) -> Setup) {
     let plain = RunSpec::of(&sandbox::SCENE).with_program(text).expect("a valid header");
     let setup = |seed: u64| {

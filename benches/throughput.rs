@@ -1,6 +1,7 @@
-//! Deliveries a second: the whole simulator beside the bare loop, and with faults beside without.
+//! Measures message deliveries per second, comparing the simulator with a minimal baseline loop, and runs
+//! with faults against runs without.
 //!
-//! Run `cargo bench --bench throughput` in this folder. The figures are in `docs/performance.md`.
+//! Run `cargo bench --bench throughput` in this folder. The results are in `docs/performance.md`.
 
 mod common {
     pub mod bare;
@@ -19,10 +20,10 @@ use lightcone::sim::{Engine, EventKind, Setup};
 
 const DELIVERIES: usize = 100_000;
 
-/// What a run of a sweep delivers.
+/// Number of deliveries in each short run of the seed sweep benchmark.
 const SHORT: usize = 1_000;
 
-/// How many runs of a sweep are timed together.
+/// Number of short runs timed together in the seed sweep benchmark.
 const RUNS: u64 = 20;
 
 fn main() {
@@ -49,7 +50,7 @@ fn deliveries(c: &mut Criterion) {
     group.finish();
 }
 
-/// The ratios, each with its baseline in the same run.
+/// Prints the table of run time ratios, measuring each baseline alongside its benchmark.
 fn table() {
     let (w1, w2) = (workloads::w1(), workloads::w2());
     let some = DELIVERIES / 5;
@@ -79,7 +80,8 @@ fn table() {
     faults(some);
 }
 
-/// What faults cost, for a message that is sent: many that let messages be lost or refused deliver few of them.
+/// Measures the overhead of each fault per message sent. Deliveries would be a poor unit, because many faults
+/// drop or reject messages.
 fn faults(messages: usize) {
     let quiet = workloads::w2_quiet();
     let with = |what: &str, bar: &str, setup: Arc<Setup>| {
@@ -94,21 +96,22 @@ fn faults(messages: usize) {
     with("all faults", "at most 1.67", workloads::w2_all_faults());
 }
 
-/// The run until so many messages have been sent.
+/// Runs the simulation until `messages` messages have been sent.
 fn send(setup: &Arc<Setup>, messages: usize) -> Engine {
     let mut engine = Engine::new(Arc::clone(setup));
     while engine.trace().messages() < messages && engine.step().is_ok() {}
     engine
 }
 
-/// The run until so many messages have been delivered.
+/// Runs the simulation until `deliveries` messages have been delivered.
 fn run(setup: &Arc<Setup>, deliveries: usize) -> Engine {
     let mut engine = Engine::new(Arc::clone(setup));
     go(&mut engine, deliveries);
     engine
 }
 
-/// Runs of a sweep, each in the memory of the one before it.
+/// Returns a closure that executes a batch of short runs with successive seeds, each reusing the previous
+/// run's allocations.
 fn sweep(setup: &Arc<Setup>) -> impl FnMut() + use<> {
     let mut engine = Some(Engine::new(Arc::clone(setup)));
     let mut seed = 0;

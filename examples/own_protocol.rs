@@ -1,7 +1,8 @@
-//! A protocol of your own: an actor, a claim, a sweep over seeds, and a picture of the first run that breaks the claim.
+//! Shows how to test a protocol of your own: define an actor and a claim, sweep over seeds, and draw the
+//! first run that violates the claim.
 //!
-//! The protocol is Chang and Roberts' election in a ring. It never sends a message again, so one lost packet can leave
-//! the ring without a leader. `docs/scripting.md` says how to run this file in a crate of your own.
+//! The protocol is Chang and Roberts' ring election. It never retransmits, so one lost packet can leave the
+//! ring without a leader. `docs/scripting.md` explains how to run this file in your own crate.
 
 use std::error::Error;
 use std::io::Write as _;
@@ -19,7 +20,8 @@ const NODES: u16 = 4;
 const RUNS: u64 = 200;
 const PICTURE: &str = "election.svg";
 
-/// Every node sends its number round the ring, and passes on only higher ones. The node whose number returns is the leader.
+/// A node in a ring election. It sends its own number around the ring and forwards only higher numbers. The
+/// node whose number comes back is the leader.
 #[derive(Clone, Serialize)]
 struct Candidate;
 

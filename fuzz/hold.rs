@@ -1,4 +1,4 @@
-//! What holds of every trace, whoever wrote it. Must not know how it was read.
+//! Invariants that every parsed trace must satisfy. Must not depend on the input format.
 
 use lightcone::analysis::{Causality, History};
 use lightcone::app::log_figure::{self, Form};
@@ -7,13 +7,15 @@ use lightcone::diagram::Theme;
 use lightcone::formats::{Options, import, mermaid, shiviz_file};
 use lightcone::sim::Trace;
 
-/// Histories of up to so many operations are judged; longer ones may take as long as they like.
+/// Maximum number of operations in a history that is checked for consistency. Longer histories can take
+/// arbitrarily long.
 const OPERATIONS: usize = 12;
 
-/// Traces of up to so many events are drawn.
+/// Maximum number of events in a trace that is also rendered.
 const DRAWN: usize = 100;
 
-/// Causes come first, and what is written for ShiViz is read as the same order.
+/// Asserts that causes precede their effects and that a ShiViz round trip preserves the number of ordered
+/// pairs. Also renders and checks small traces, to catch panics.
 pub fn hold(trace: &Trace) {
     assert!(trace.events().all(|event| trace.causes(event).all(|cause| cause < event)));
     let mut file = Vec::new();

@@ -1,15 +1,18 @@
-//! The files of this folder that other packages compile in. A published package cannot include a file outside its own folder.
+//! Exposes files from `www` as constants for other packages, because a published package cannot include files
+//! outside its own folder.
 //!
-//! What only the command line needs is left out of WebAssembly builds, so that editing it does not rebuild the page.
+//! Files that only the command line needs are excluded from WebAssembly builds, so that editing them does not
+//! recompile the page.
 
-/// The page's own texts.
+/// The web page's English UI strings.
 pub const WORDS: &str = include_str!("words/en.txt");
 
-/// The texts of scenes and programs that a translation has beside those of the packages.
+/// Translatable strings from scenes and node programs, such as node names, that are not in any package's
+/// catalogue.
 #[cfg(not(target_arch = "wasm32"))]
 pub const STAGE_WORDS: &str = include_str!("words/stage.txt");
 
-/// The rows of the fault matrix.
+/// The row definitions of the fault matrix, which tests claims against each fault.
 #[cfg(not(target_arch = "wasm32"))]
 pub const MATRIX: &str = include_str!("matrix.txt");
 
@@ -18,7 +21,7 @@ macro_rules! lessons {
     ($($id:literal)*) => { &[$(($id, include_str!(concat!("lessons/", $id, ".md")))),*] };
 }
 
-/// The id and text of each built-in lesson and challenge, for grading without a checkout.
+/// The ID and Markdown source of each built-in lesson and challenge, so that grading needs no checkout.
 #[cfg(not(target_arch = "wasm32"))]
 pub const LESSONS: &[(&str, &str)] = lessons! {
     "addresses" "answer-first" "antarctica" "audit" "batch" "calls" "cascade" "chain" "chaos-day" "circuit"
@@ -45,7 +48,8 @@ macro_rules! editions {
     };
 }
 
-/// The path and text of each lesson as it was released, oldest release first. These files never change.
+/// The path and Markdown source of each lesson in each past release, oldest release first. These files never
+/// change.
 #[cfg(not(target_arch = "wasm32"))]
 #[doc(hidden)]
 pub static EDITIONS: &[(&str, &str)] = editions! {

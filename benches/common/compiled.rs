@@ -1,4 +1,5 @@
-//! Texts of the sandbox compiled by `rustc`, as programs that make the same events and bytes as the interpreter does.
+//! Sandbox programs compiled natively by `rustc`, wrapped so that they produce the same events and bytes as
+//! when interpreted.
 
 use std::sync::{Arc, Mutex, MutexGuard};
 
@@ -6,36 +7,38 @@ use lightcone::base::NodeId;
 use lightcone::sim::{Context, Halt, Incoming, Monitor, Observed, Program, Setup, TimerId};
 use serde::{Serialize, Serializer};
 
-/// The key of the field `disk`.
+/// The storage key under which a node's `disk` field is persisted.
 const DISK: &str = "disk";
 
-/// The first byte of what is written under that key.
+/// The tag byte that starts a persisted `disk` field, as in the interpreter's format.
 const DISK_ALONE: u8 = 0;
 
 const NANOS_PER_MS: u64 = 1_000_000;
 
-/// What a handler is called for.
+/// The event that triggers a handler.
 enum Call<'a> {
     Start,
     Timer(&'a str),
     Message(usize, &'a [u8]),
 }
 
-/// The `Node` of a compiled text.
+/// The interface of the `Node` type in a natively compiled sandbox program.
 trait Protocol: Default + Send + 'static {
-    /// Runs a handler, and carries out its commands. `disk` is what [`Protocol::write_disk`] wrote before the call.
+    /// Runs a handler and executes its commands. `disk` holds the output of [`Protocol::write_disk`] from
+    /// before the call.
     fn handle(&mut self, disk: &mut Vec<u8>, call: Call<'_>, nodes: usize, cx: &mut Context<'_>);
 
     fn check(nodes: &[Self]);
 
-    /// Appends the field `disk`, if there is one.
+    /// Serialises the node's `disk` field, if it has one, and appends it to `into`.
     fn write_disk(&self, into: &mut Vec<u8>);
 
-    /// The default node with the disk that it last wrote.
+    /// Creates a restarted node: default values, plus the `disk` field that it last persisted.
     fn restarted(disk: Option<Vec<u8>>) -> Self;
 }
 
-/// The same run with the compiled text on its nodes. It cannot be rewound.
+/// Modifies `setup` so that its nodes run the natively compiled program `P`. The resulting run cannot be
+/// rewound.
 fn compile<P: Protocol>(mut setup: Setup) -> Setup {
     let nodes = Arc::new(Nodes::<P>(Mutex::new(setup.nodes.iter().map(|_| P::default()).collect())));
     setup.script.monitor(nodes.clone());
@@ -43,7 +46,7 @@ fn compile<P: Protocol>(mut setup: Setup) -> Setup {
     setup
 }
 
-/// All nodes in one list, so that `always` gets its slice without a copy.
+/// The states of all nodes in one vector, so that the `always` check can borrow them without copying.
 struct Nodes<P>(Mutex<Vec<P>>);
 
 impl<P: Protocol> Nodes<P> {
@@ -58,7 +61,7 @@ impl<P: Protocol> Monitor for Nodes<P> {
         if run.program::<Compiled<P>>(node).is_none() {
             nodes[node.index()] = P::restarted(run.disk(node, DISK));
         }
-        // Until all have started, the list may hold nodes of the run before.
+        // Until all nodes have started, the vector may still hold states from the previous run.
         run.spent += 1;
         if run.spent >= nodes.len() as u64 {
             P::check(&nodes);
@@ -116,7 +119,8 @@ impl<P: Protocol> Serialize for Compiled<P> {
     }
 }
 
-/// Includes a text and `Net`. `write_disk` and `read_disk` must be in scope, and `Message` must have a codec.
+/// Compiles the sandbox program in `$file` natively, together with `Net`. `write_disk` and `read_disk` must
+/// be in scope, and `Message` must be serialisable.
 macro_rules! protocol {
     ($file:literal) => {
         include!($file);
@@ -129,7 +133,7 @@ macro_rules! protocol {
 
         pub const TEXT: &str = include_str!($file);
 
-        /// The same run with the compiled text on its nodes.
+        /// Modifies `setup` so that its nodes run the natively compiled version of this program.
         pub fn compile(setup: Setup) -> Setup {
             super::compile::<Node>(setup)
         }
@@ -186,7 +190,8 @@ macro_rules! protocol {
     };
 }
 
-/// Gives a type of a text the codec that serde derives for its mirror. Postcard then writes the interpreter's bytes.
+/// Implements serde's traits for a sandbox program's type through a `#[serde(remote)]` mirror. Postcard then
+/// produces the same bytes as the interpreter.
 macro_rules! codec {
     ($own:ty, $mirror:ty) => {
         impl serde::Serialize for $own {

@@ -1,15 +1,15 @@
-//! Histories of a simulated store that is linearizable, as EDN, and their twins with a single stale read.
+//! Generates EDN histories of a simulated linearizable store, optionally with a single stale read.
 
 use std::fmt::Write;
 
-/// What the clients do.
+/// The mix of client operations in a generated history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Workload {
-    /// Reads, and writes of a new value each.
+    /// Reads and writes, where every written value is unique.
     Unique,
-    /// Reads and writes of five values.
+    /// Reads and writes that use only five distinct values.
     FewValues,
-    /// Reads, appends and now and then a write, of strings.
+    /// Reads, string appends, and occasional writes.
     Appends,
 }
 
@@ -21,7 +21,8 @@ pub struct Shape {
     pub keys: usize,
 }
 
-/// An operation under way. It takes effect at its client's next turn, and is answered at the one after.
+/// An operation in progress. It takes effect the next time its client is scheduled, and returns the time
+/// after that.
 #[derive(Clone)]
 struct Call {
     function: &'static str,
@@ -31,7 +32,8 @@ struct Call {
 }
 
 impl Shape {
-    /// The history. Its last operation reads the last key, after one more write. If `is_stale`, it finds the value from before.
+    /// Generates the history as EDN. It ends with a write to the last key and a read of that key, which
+    /// returns the old value if `is_stale` is set.
     pub fn history(self, is_stale: bool) -> String {
         let mut seed = 7_u64;
         let mut below = |limit: usize| {

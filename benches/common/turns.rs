@@ -1,18 +1,20 @@
-//! Two things that take turns, so that whatever else the machine does meets both alike.
+//! Timing helpers. Compared workloads run alternately, so that background load affects both equally.
 
 use std::time::Duration;
 
-/// How often each has its turn.
+/// Number of times that each of two compared workloads is timed.
 const ROUNDS: usize = 60;
 
-/// Has the allocator keep what is given back, so that nobody pays for fresh pages from the system: they cost more
-/// than what is measured, and whether they are needed depends on the sizes of what is allocated. (glibc returns
-/// memory beyond a threshold, which is twice the largest block that was ever given back.)
+/// Makes the allocator retain freed memory, so that benchmarks do not measure the cost of fresh pages. That
+/// cost exceeds the measured work and depends on allocation sizes.
+///
+/// Freeing one large block is enough, because glibc returns memory to the system only beyond twice the
+/// largest block ever freed.
 pub fn keep_memory() {
     drop(std::hint::black_box(vec![1_u8; 31 << 20]));
 }
 
-/// How long a thing takes.
+/// Measures how long `work` takes.
 #[expect(clippy::disallowed_types, reason = "to measure time is what a benchmark is for")]
 pub fn time<T>(work: impl FnOnce() -> T) -> Duration {
     let start = std::time::Instant::now();
@@ -20,10 +22,10 @@ pub fn time<T>(work: impl FnOnce() -> T) -> Duration {
     start.elapsed()
 }
 
-/// Prints by how much `it` takes longer than `base`: a row of a Markdown table.
+/// Prints the ratio of the run time of `it` to that of `base` as a Markdown table row.
 ///
-/// Of each the fastest turn counts. On a machine that others use as well, the mean and even the median say more
-/// about them than about what is measured; a turn that nobody disturbed is the same every time.
+/// Uses the fastest round of each. On a shared machine, the mean and even the median mostly reflect other
+/// load, whereas an undisturbed round is reproducible.
 pub fn compare<A, B>(what: &str, bar: &str, mut base: impl FnMut() -> A, mut it: impl FnMut() -> B) {
     let (mut base_least, mut it_least) = (Duration::MAX, Duration::MAX);
     for _ in 0..ROUNDS {

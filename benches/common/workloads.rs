@@ -1,9 +1,10 @@
-//! The workloads that the benchmarks share, as programs of the simulator.
+//! The simulator workloads shared by the benchmarks.
 //!
-//! W1: four nodes, four messages in flight, each delivery answered by a send to a random other node.
-//! W2: sixty nodes that push gossip: each sends to three random others every 10 ms, and 5 % of the packets
-//! are lost. The payload is 16 bytes in the compact codec; logical stamps are folded by the observer and
-//! not carried.
+//! - W1: four nodes and four messages in flight. Each delivery triggers a send to a random other node.
+//! - W2: push gossip among 60 nodes. Each sends to three random others every 10 ms, with 5% packet loss.
+//!
+//! Payloads are 16 bytes in the compact codec. Logical timestamps are computed by the observer rather than
+//! carried in messages.
 
 use std::sync::Arc;
 
@@ -15,30 +16,30 @@ use lightcone::sim::{
 use serde::de::Visitor;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// How many nodes W1 has, and how many messages are in flight.
+/// Number of nodes, and of messages in flight, in the forwarding workload W1.
 pub const W1_NODES: usize = 4;
-/// How many nodes W2 has.
+/// Number of nodes in the gossip workload W2.
 pub const W2_NODES: usize = 60;
-/// To how many others a node of W2 gossips each time.
+/// Number of peers to which each node sends per round in the gossip workload W2.
 pub const W2_FANOUT: usize = 3;
-/// How often it does.
+/// Interval between rounds in the gossip workload W2.
 pub const W2_PERIOD: Duration = Duration::millis(10);
-/// How many packets in a million W2 loses.
+/// Packet loss rate of the gossip workload W2, in parts per million.
 pub const W2_LOSS_PPM: i64 = 50_000;
 
-/// A string of sixteen bytes.
+/// A 16-byte message payload.
 #[derive(Clone, Copy)]
 pub struct Payload([u8; 16]);
 
 impl Payload {
-    /// A payload that carries a number.
+    /// Creates a payload that contains `n`.
     pub fn of(n: u64) -> Self {
         let mut bytes = [7; 16];
         bytes[..8].copy_from_slice(&n.to_le_bytes());
         Self(bytes)
     }
 
-    /// The number that it carries.
+    /// Returns the number stored in the payload.
     pub fn number(&self) -> u64 {
         let mut bytes = [0; 8];
         bytes.copy_from_slice(&self.0[..8]);
@@ -72,7 +73,8 @@ impl<'de> Deserialize<'de> for Payload {
     }
 }
 
-/// A cheap generator for the choice of a peer, the same in the bare loop: a step of SplitMix64.
+/// Advances a SplitMix64 generator and returns its output. Both the simulator and the baseline use this cheap
+/// generator to choose peers.
 pub fn scramble(state: &mut u64) -> u64 {
     *state = state.wrapping_add(0x9e37_79b9_7f4a_7c15);
     let mut z = *state;
@@ -81,13 +83,13 @@ pub fn scramble(state: &mut u64) -> u64 {
     z ^ (z >> 31)
 }
 
-/// A random node of `nodes` that is not `me`.
+/// Returns a random node index below `nodes`, other than `me`.
 pub fn other(state: &mut u64, nodes: usize, me: usize) -> usize {
     let peer = (scramble(state) % (nodes as u64 - 1)) as usize;
     if peer >= me { peer + 1 } else { peer }
 }
 
-/// W1's program.
+/// The node program of workload W1, which answers each message by sending to a random peer.
 #[derive(Clone, Serialize)]
 struct Pass {
     state: u64,
@@ -114,7 +116,7 @@ impl Program for Pass {
     }
 }
 
-/// W2's program.
+/// The node program of workload W2, which periodically gossips to random peers.
 #[derive(Clone, Serialize)]
 struct Gossip {
     state: u64,
@@ -126,7 +128,7 @@ const ROUND: TimerId = TimerId::new("round", 0);
 
 impl Program for Gossip {
     fn start(&mut self, cx: &mut Context<'_>) {
-        // Rounds are spread over the period, as they are between machines that were not started at once.
+        // Stagger the first rounds, as on machines that were started at different times.
         cx.set_timer(ROUND, Duration(scramble(&mut self.state) % W2_PERIOD.0));
     }
 
@@ -176,7 +178,7 @@ fn setup(nodes: usize, spawn: lightcone::sim::Spawn, broken: &[(&str, &[(&str, i
     }
 }
 
-/// W1.
+/// Returns the setup of workload W1, in which four nodes forward messages at random.
 pub fn w1() -> Arc<Setup> {
     let spawn = |node: NodeId| -> Box<dyn Program> { Box::new(Pass { state: u64::from(node.0), seen: 0 }) };
     Arc::new(setup(W1_NODES, Arc::new(spawn), &[]))
@@ -186,26 +188,27 @@ fn gossip(nodes: usize) -> lightcone::sim::Spawn {
     Arc::new(move |node: NodeId| Box::new(Gossip { state: u64::from(node.0), seen: 0, nodes: nodes as u64 }))
 }
 
-/// The dials of `reliable` in W2: nothing but independent loss.
+/// Settings of the `reliable` fault for workload W2: independent packet loss and nothing else.
 const ONLY_LOSS: &[(&str, i64)] =
     &[("loss", W2_LOSS_PPM), ("burst", 0), ("duplicate", 0), ("reorder", 0), ("corrupt", 0), ("flap", 0)];
 
-/// W2.
+/// Returns the setup of workload W2, in which 60 nodes gossip over a lossy network.
 pub fn w2() -> Arc<Setup> {
     Arc::new(setup(W2_NODES, gossip(W2_NODES), &[("reliable", ONLY_LOSS)]))
 }
 
-/// W2 without any fault.
+/// Returns the gossip workload W2 with no faults.
 pub fn w2_quiet() -> Arc<Setup> {
     Arc::new(setup(W2_NODES, gossip(W2_NODES), &[]))
 }
 
-/// W2 with every fault that exists, at its own dials.
+/// Returns the gossip workload W2 with every fault enabled at its default settings.
 pub fn w2_all_faults() -> Arc<Setup> {
     w2_faults(|_| true)
 }
 
-/// W2 with the faults that are wanted, by their ids, at their own dials.
+/// Returns the gossip workload W2 with the faults whose IDs satisfy `is_wanted` enabled at their default
+/// settings.
 pub fn w2_faults(is_wanted: impl Fn(&str) -> bool) -> Arc<Setup> {
     let wanted = faults::ALL.iter().map(|entry| entry.id).filter(|id| is_wanted(id));
     let wanted: Vec<(&str, &[(&str, i64)])> = wanted.map(|id| (id, &[][..])).collect();

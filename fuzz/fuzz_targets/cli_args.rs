@@ -1,5 +1,5 @@
-//! Arguments: each line of the input is one. They are read into a command or refused in one sentence, and no
-//! command is carried out.
+//! Fuzzes command-line parsing, with one argument per input line. The arguments must either parse or give a
+//! one-line error. No command is executed.
 
 #![no_main]
 

@@ -1,4 +1,5 @@
-//! Figures in words: whatever is written becomes a trace that hangs together, or mistakes with their places.
+//! Fuzzes the parser of the figure notation. Any input must give either a consistent trace or errors with
+//! source positions.
 
 #![no_main]
 
@@ -10,14 +11,14 @@ mod hold;
 
 fuzz_target!(|data: &[u8]| {
     let text = String::from_utf8_lossy(data);
-    // Messages that a tool saw pass are drawn as well, from what is text at all.
+    // If the input is text, also parse it as a packet capture, which gives a figure too.
     let loose = Text::of_bytes(data).ok().map(|text| packet_capture::read(&text));
     [Some(notation::read(&text)), loose].into_iter().flatten().for_each(check);
 });
 
 fn check(read: Result<notation::Figure, Vec<notation::Mistake>>) {
     match read {
-        // Lanes alone are a figure, and no log.
+        // A figure without events is valid, but cannot be round-tripped as a log.
         Ok(figure) if figure.trace.is_empty() => {}
         Ok(figure) => hold::hold(&figure.trace),
         Err(mistakes) => assert!(mistakes.iter().all(|it| it.line > 0 && it.column > 0), "{mistakes:?}"),

@@ -1,8 +1,12 @@
-//! Logs from elsewhere: whatever is dropped on the page is read into a trace that hangs together or refused in a sentence.
+//! Fuzzes the log importers. Any input must give either a consistent trace or a one-line error.
 //!
-//! The first byte picks the door: `0` a file in whatever format it is, `1` a file with an expression for its events and one
-//! for its executions on the first two lines, `2` several files of one run, `3` clocks as languages print them, one a line,
-//! `4` a file with the names of its fields on the first line, between commas and in the order of [`Fields`].
+//! The first byte selects how the rest is interpreted:
+//!
+//! - `0`: one file, with its format detected automatically.
+//! - `1`: a line with the event regex, a line with the execution delimiter regex, then the file.
+//! - `2`: several files of one run.
+//! - `3`: one clock per line, as various programming languages print them.
+//! - `4`: a line of comma-separated field names in the order of [`Fields`], then the file.
 
 #![no_main]
 
@@ -43,7 +47,7 @@ fn with_fields(data: &[u8]) {
     read(parts.next().unwrap_or_default(), &Options { fields, ..Options::default() });
 }
 
-/// Files with a record separator between them.
+/// Splits `data` at ASCII record separators and imports the pieces as the files of one run.
 fn joined(data: &[u8]) {
     let files: Vec<LogFile<'_>> =
         data.split(|&byte| byte == 0x1e).map(|bytes| LogFile { name: "part", bytes }).collect();

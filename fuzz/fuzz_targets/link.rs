@@ -1,8 +1,9 @@
-//! Links: whatever is pasted into the address bar is read into a valid run or refused.
+//! Fuzzes the parser of shared links. Any input must be rejected, or give a link that round-trips and runs
+//! without panicking.
 //!
-//! The first byte picks the door: the text of a link as it stands, the fields of an old or a new link behind a checksum that
-//! fits, which a fuzzer would never guess, or changes to the fields of a link that is valid. What is valid must be written as
-//! it was read, and run without a panic.
+//! The first byte selects how the rest is interpreted: as raw link text, as the fields of a v1 or v2 link, or
+//! as edits to the fields of a valid link. Fields are given a correct checksum, which a fuzzer could not
+//! guess.
 
 #![no_main]
 
@@ -15,10 +16,11 @@ use lightcone::diagram::Theme;
 use lightcone::scenes;
 use lightcone::sim::Act;
 
-/// Past the deeds of a tape, and not to the end of every scene.
+/// Number of engine turns to run per link: enough to apply its recorded actions, without running every scene
+/// to its end.
 const TURNS: u64 = 40;
 
-/// How a link begins that is written today.
+/// The prefix of the current link format.
 const NEW: &str = "#v2:";
 
 fuzz_target!(|data: &[u8]| {
@@ -39,8 +41,8 @@ fuzz_target!(|data: &[u8]| {
     drop(figure::text(&engine, &link.view));
 });
 
-/// The fields of a link of the smallest scene, with bytes put in: each three bytes of `data` are a place, a length that
-/// is taken out there, and a byte that is put in instead.
+/// Returns the encoded fields of a valid link to the smallest scene, mutated by `data`. Each three bytes give
+/// an offset, a number of bytes to remove, and one byte to insert.
 fn changed(data: &[u8]) -> Vec<u8> {
     let mut model = Model::new(scenes::find("crossed-letters").expect("the smallest scene"));
     model.update(Msg::Step);

@@ -1,24 +1,25 @@
-//! Random cases by number, each of which can be repeated by one line.
+//! Numbered random test cases, each of which can be reproduced with a single command.
 
 use std::ops::Range;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use lightcone::base::{Cause, Chance, Draw, NodeId, Seed};
 
-/// The cases of a test module.
+/// The seeded random test cases of one test module.
 pub struct Cases {
-    /// The test binary that holds the module.
+    /// Name of the test binary that contains the module.
     pub binary: &'static str,
-    /// The name of the module. It also names the random stream, so changing it changes the cases.
+    /// Name of the test module. It also keys the random number generator, so changing it changes the cases.
     pub test: &'static str,
-    /// The variable that repeats one case, or tries a range of them.
+    /// The environment variable that selects a single case or a range of cases.
     pub variable: &'static str,
-    /// How many are tried.
+    /// Number of cases to run by default.
     pub count: u64,
 }
 
 impl Cases {
-    /// Tries all cases, or those that the variable asks for. A failure names the line that repeats it.
+    /// Calls `hold` with the seed of every case, or of those selected by the environment variable. A failure
+    /// prints the command that reproduces it.
     pub fn each(&self, hold: impl Fn(u64)) {
         for seed in self.asked().unwrap_or(0..self.count) {
             let held = catch_unwind(AssertUnwindSafe(|| hold(seed)));
@@ -27,13 +28,13 @@ impl Cases {
         }
     }
 
-    /// The stream of chance for one part of a case.
+    /// Returns the random number stream for the named `part` of the case `seed`.
     pub fn draw(&self, seed: u64, part: &str) -> Draw {
         let cause = Cause { from: NodeId(0), to: NodeId(0), nth: 0, copy: 0, hop: 0 };
         Chance::new(Seed(seed), self.test).draw(part, cause)
     }
 
-    /// The cases that the variable asks for: one by its number, or several as `A..B`.
+    /// Parses the case selection from the environment variable: a single number or a range `A..B`.
     fn asked(&self) -> Option<Range<u64>> {
         let variable = self.variable;
         let text = std::env::var(variable).ok()?;

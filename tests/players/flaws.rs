@@ -1,6 +1,8 @@
-//! The geometric check of a drawing. It reads only shapes and their owners, and shares no geometry with the placer.
+//! Detects layout flaws in a drawing, such as overlapping labels. It inspects only shapes and their owners,
+//! and shares no geometry code with label placement.
 //!
-//! Here are the rules common to all drawings. `rules` has stricter ones, and `survey` applies both to a screen.
+//! This module has the rules for all drawings. `rules` adds stricter ones, and `survey` applies both to the
+//! drawings of a screen.
 
 #![allow(unused_imports, reason = "each test binary uses some of the re-exports")]
 
@@ -15,47 +17,47 @@ use lightcone::diagram::shape::{Drawing, Figure, Point, Rect, Shape, Style};
 pub use self::rules::{Rules, extent, hard_to_hit, through_events};
 pub use self::survey::Survey;
 
-/// By so many pixels two boxes may overlap, since widths of texts are estimates from above.
+/// Overlap tolerated between two boxes, in pixels, because text widths are overestimated.
 const SLACK: f64 = 1.0;
-/// How far from its arrow a label without a leader may stand, in pixels.
+/// Maximum distance in pixels between an arrow and its label, unless a leader line connects them.
 const MAX_OFF: f64 = 12.0;
-/// The classes of the figures that a placer puts beside something.
+/// The figure classes that count as automatically placed labels.
 const LABELS: [&str; 6] = ["chip", "label", "callout", "stamp", "badge", "fuse-label"];
-/// The classes of the lines that strike out an overwritten value on purpose.
+/// The figure classes whose lines intentionally strike through an overwritten value.
 const STRIKE_OUTS: [&str; 3] = ["log-overwritten", "cluster-overwritten", "verdict"];
 
-/// What makes a picture hard to read.
+/// A kind of layout defect that makes a drawing hard to read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Flaw {
-    /// A text or an opaque area lies on a text.
+    /// Text is covered by other text or by an opaque shape.
     Covered,
-    /// A text or a label leaves the picture.
+    /// Text or a label extends outside the drawing.
     Outside,
     /// A label hides an arrowhead, or the cross of a lost message.
     HidesHead,
     /// A label hides the dot of an event.
     HidesEvent,
-    /// A label lies on an arrow that it does not name.
+    /// A label overlaps an arrow other than its own.
     OnOtherArrow,
-    /// A message's label has no leader, and is far from its arrow or nearer to another.
+    /// A message's label has no leader line, and is far from its arrow or closer to another arrow.
     Astray,
-    /// A line runs through a text.
+    /// A line passes through text.
     StruckThrough,
-    /// What a sentence names is drawn without a label.
+    /// A message or event that the accompanying text mentions is drawn without a label.
     Unsaid,
-    /// Two leaders cross.
+    /// The leader lines of two labels cross.
     LeadersCross,
-    /// Two boxes or events are nearer than their [`Rules`] allow.
+    /// Two boxes or events are closer together than the drawing's [`Rules`] allow.
     Crowded,
-    /// A text ends in an ellipsis.
+    /// Text is truncated with an ellipsis.
     Cut,
-    /// An arrow runs through an event that is none of its ends.
+    /// An arrow passes through an event that is not one of its endpoints.
     ThroughEvent,
-    /// A target is small, outside, or on another.
+    /// A click target is too small, is out of bounds, or overlaps another.
     HardToHit,
 }
 
-/// A flaw, and the text that has it.
+/// A detected layout flaw, with a description of the affected element.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Found(pub Flaw, pub String);
 
@@ -71,7 +73,7 @@ pub fn figures(drawing: &Drawing) -> impl Iterator<Item = &Figure> {
     drawing.layers.iter().flatten()
 }
 
-/// The box of a text's letters, or of an opaque area.
+/// Returns the bounding box of a text's glyphs or of an opaque filled shape, or `None` for other shapes.
 pub fn ink((shape, style): &(Shape, Style)) -> Option<Rect> {
     match shape {
         Shape::Text { at, text, anchor, font } => {
@@ -103,7 +105,7 @@ fn off(area: Rect, at: Point) -> f64 {
     at.distance(Point::new(at.x.clamp(area.x, area.right()), at.y.clamp(area.y, area.bottom())))
 }
 
-/// Whether a shape with this box reaches into another box.
+/// Returns whether `shape`, whose bounding box is `own`, overlaps the box `other` by more than the tolerance.
 pub fn reaches(shape: &Shape, own: Rect, other: Rect) -> bool {
     let core = shrunk(other, SLACK);
     own.overlaps(core)
@@ -120,7 +122,7 @@ pub fn reaches(shape: &Shape, own: Rect, other: Rect) -> bool {
         }
 }
 
-/// The pieces of a line that is not faint.
+/// Returns the segments of a line or open path, or none if it is faint.
 fn segments((shape, style): &(Shape, Style)) -> Vec<Segment> {
     match shape {
         _ if style.stroke.is_none() || style.opacity <= 0.5 => Vec::new(),
@@ -130,7 +132,7 @@ fn segments((shape, style): &(Shape, Style)) -> Vec<Segment> {
     }
 }
 
-/// Points of a segment, a pixel apart, that lie in a box or less than `reach` pixels from it.
+/// Samples a segment about once per pixel, and returns the points within `reach` pixels of `area`.
 fn points_near((from, to): Segment, area: Rect, reach: f64) -> impl Iterator<Item = Point> {
     let around = shrunk(area, -reach - 0.01);
     let is_near = from.x.min(to.x) < around.right()
@@ -142,7 +144,7 @@ fn points_near((from, to): Segment, area: Rect, reach: f64) -> impl Iterator<Ite
     points.filter(move |at| off(area, *at) <= reach)
 }
 
-/// The shapes of an arrow, without the glow below one that is selected.
+/// Returns an arrow's shapes, excluding the glow drawn under a selected arrow.
 fn without_glow(figure: &Figure) -> &[(Shape, Style)] {
     match &figure.shapes[..] {
         [glow, rest @ ..] if rest.len() > 1 && glow.1.opacity < rest[0].1.opacity => rest,
@@ -150,7 +152,7 @@ fn without_glow(figure: &Figure) -> &[(Shape, Style)] {
     }
 }
 
-/// The line of an arrow.
+/// The line segments and style of an arrow in a drawing.
 struct Arrow<'d> {
     figure: &'d Figure,
     style: Style,
@@ -158,20 +160,22 @@ struct Arrow<'d> {
 }
 
 impl<'d> Arrow<'d> {
-    /// A hairline is background: it has no head and no label, and is faint.
+    /// Extracts the line of an arrow figure. Returns `None` for other figures and for faint background
+    /// arrows, which have no head or label.
     fn of(figure: &'d Figure) -> Option<Self> {
         let is_arrow = matches!(figure.class, "arrow" | "pending") || figure.kind == "arrow";
         let line = without_glow(figure).first().filter(|_| is_arrow)?;
         Some(Self { figure, style: line.1, segments: segments(line) }).filter(|it| !it.segments.is_empty())
     }
 
-    /// How far it is from a box, if that is less than `reach`.
+    /// Returns the arrow's distance from `area`, or `None` if it exceeds `reach`.
     fn distance(&self, area: Rect, reach: f64) -> Option<f64> {
         let points = self.segments.iter().flat_map(|it| points_near(*it, area, reach));
         points.map(|at| off(area, at)).reduce(f64::min)
     }
 
-    /// Whether it runs back along another, as a prompt reply does. No place is nearer to one of the two.
+    /// Returns whether this arrow retraces `other` in the opposite direction, as an immediate reply does. A
+    /// label cannot be closer to one than to the other.
     fn runs_back(&self, other: &Self) -> bool {
         let ((a, b), (c, d)) = (self.segments[0], other.segments[0]);
         let cosine =
@@ -179,7 +183,8 @@ impl<'d> Arrow<'d> {
         cosine < -0.98 && other.distance(Rect::around(a.toward(b, 0.5), (0.0, 0.0)), 3.0).is_some()
     }
 
-    /// Whether it leaves with another in one direction, as an overheard copy does. No place lies on only one of the two.
+    /// Returns whether this arrow has the same start and direction as `other`, as an eavesdropped copy does.
+    /// A label cannot lie on only one of them.
     fn runs_along(&self, other: &Self) -> bool {
         let ends = |it: &Self| (it.segments[0].0, it.segments[it.segments.len() - 1].1);
         let ((a, b), (c, d)) = (ends(self), ends(other));
@@ -187,7 +192,8 @@ impl<'d> Arrow<'d> {
         a.distance(c) < 1.0 && along > 0.995 * a.distance(b) * c.distance(d)
     }
 
-    /// The copies of a broadcast have one label and one colour, and leave one place: their marks may be stacked.
+    /// Returns whether two arrows appear to belong to one broadcast: they have the same label and colour, and
+    /// start at the same point or at stacked event markers.
     fn is_broadcast_with(&self, other: &Self) -> bool {
         let before = |it: &Self, end: &str| it.figure.name.split(end).next().map(str::to_owned);
         let (one, two) = (self.segments[0].0, other.segments[0].0);
@@ -200,7 +206,8 @@ impl<'d> Arrow<'d> {
     }
 }
 
-/// The middle of a figure's arrowhead, of the bar of a refusal, or of the cross of a loss.
+/// Returns the centre of a figure's end marker: an arrowhead, the bar of a rejected message, or the cross of
+/// a lost one.
 fn head(figure: &Figure) -> Option<Point> {
     let is_head = figure.class == "head" || figure.kind == "head";
     let is_loss = matches!((figure.class, figure.kind), ("tip", "lost") | ("loss" | "failure", _));
@@ -219,7 +226,7 @@ fn head(figure: &Figure) -> Option<Point> {
     }
 }
 
-/// The box around a figure's texts and opaque areas.
+/// Returns the bounding box of a figure's text and opaque shapes.
 pub fn box_of(figure: &Figure) -> Option<Rect> {
     bounds(figure.shapes.iter().filter_map(ink).flat_map(corners))
 }
@@ -236,27 +243,27 @@ pub fn words(figure: &Figure) -> String {
     Vec::from_iter(texts).join(" ")
 }
 
-/// A text or an opaque area.
+/// A piece of text or an opaque shape in a drawing, with its bounding box.
 struct Ink<'d> {
-    /// Its place in the order of painting.
+    /// The shape's index in painting order.
     order: usize,
     figure: &'d Figure,
     shape: &'d Shape,
     area: Rect,
 }
 
-/// A drawing, sorted by what its shapes are.
+/// The state of a layout check: a drawing's shapes grouped by kind, and the flaws found so far.
 struct Reading<'d> {
     drawing: &'d Drawing,
     inks: Vec<Ink<'d>>,
     lines: Vec<(usize, &'d Figure, Segment)>,
     arrows: Vec<Arrow<'d>>,
-    /// Whether the figures of the class `arrow` name their messages.
+    /// Whether figures of class `arrow` identify the message that they belong to.
     has_owners: bool,
     found: Vec<Found>,
 }
 
-/// All flaws of a drawing, each once.
+/// Returns all layout flaws of a drawing, without duplicates.
 pub fn flaws(drawing: &Drawing) -> Vec<Found> {
     read(drawing, true)
 }
@@ -275,7 +282,7 @@ fn read(drawing: &Drawing, has_owners: bool) -> Vec<Found> {
     for (place, label) in all.iter().enumerate().filter(|(_, figure)| !words(figure).is_empty()) {
         reading.check_below(label, &all[..place]);
     }
-    // Twins are two runs, whose messages have the same numbers.
+    // A comparison shows two runs whose message IDs overlap, so check each panel separately.
     let panels = all.iter().filter(|it| it.class == "twin").filter_map(|it| box_of(it));
     let border = panels.skip(1).map(|panel| panel.y).fold(f64::INFINITY, f64::min);
     for is_lower in [false, true] {
@@ -316,7 +323,7 @@ impl Reading<'_> {
         if let Some(cover) = self.inks[place + 1..].iter().find(covers) {
             self.found.push(Found(Flaw::Covered, format!("“{text}” by {}", cover.figure.class)));
         }
-        // A halo, or a box between a line and the text, hides the line.
+        // A text halo, or a box painted between the line and the text, hides the line.
         let is_seen = |line: usize, at: Point| {
             let mut between = self.inks[..place].iter().rev().take_while(|it| it.order > line);
             line > order || !font.has_halo() && !between.any(|it| off(it.area, at) == 0.0)
@@ -333,7 +340,7 @@ impl Reading<'_> {
 
     fn check_leaders(&mut self) {
         let leaders = Vec::from_iter(self.lines.iter().filter(|it| it.1.class == "leader").map(|it| it.2));
-        // Two may share their foot, or end on one dot.
+        // Two leader lines may share an endpoint without counting as crossed.
         let parts = |(a, b): Segment, (c, d): Segment| {
             let side = |at: Point| ((b.x - a.x) * (at.y - a.y) - (b.y - a.y) * (at.x - a.x)) / a.distance(b);
             side(c) * side(d) < 0.0 && side(c).abs().min(side(d).abs()) > 3.0
@@ -343,7 +350,7 @@ impl Reading<'_> {
         }
     }
 
-    /// Whether a figure with a text hides a head or a dot of those painted before it.
+    /// Records a flaw if `label` hides an arrowhead or event dot of the figures painted `below` it.
     fn check_below(&mut self, label: &Figure, below: &[&Figure]) {
         let inks = Vec::from_iter(label.shapes.iter().filter_map(ink));
         let hides = |at: Point| inks.iter().any(|area| off(*area, at) == 0.0);
@@ -366,7 +373,7 @@ impl Reading<'_> {
         let (named, others): (Vec<_>, Vec<_>) = self.arrows.iter().partition(is_sibling);
         let mut crossing = others.iter().filter(|arrow| arrow.distance(shrunk(area, SLACK), 0.0).is_some());
         let is_on_other = match crossing.next() {
-            // An arrow without an owner may be the label's own, but two of them cannot.
+            // One unidentified arrow may be the label's own, but two cannot both be.
             Some(first)
                 if (first.figure.kind == "arrow" || !self.has_owners) && first.figure.hit.is_none() =>
             {
@@ -382,7 +389,7 @@ impl Reading<'_> {
         let rivals =
             Vec::from_iter(others.iter().copied().filter(|it| !own.iter().any(|own| it.runs_back(own))));
         let is_near = |area: Rect| nearest(&named, area) < nearest(&rivals, area);
-        // A chip and the badge on its rim are read as one.
+        // Treat a chip and the badge on its edge as one label.
         let is_pair = |other: &&Figure| {
             other.hit == label.hit
                 && matches!([label.class, other.class], ["chip", "badge"] | ["badge", "chip"])
@@ -404,7 +411,8 @@ impl Reading<'_> {
     }
 }
 
-/// Those of these messages and events, each with its words, that are drawn and have no label.
+/// Reports the messages and events in `named` that are drawn without a label. Each is given with its expected
+/// label text.
 pub fn unsaid(drawing: &Drawing, named: &[(Hit, String)]) -> Vec<Found> {
     let is_unsaid = |(hit, text): &&(Hit, String)| {
         let own = || figures(drawing).filter(|figure| figure.hit == Some(*hit));

@@ -1,8 +1,8 @@
-//! Deliveries a second of madsim on the workloads W1 and W2, beside the bare loop and this simulator.
+//! Compares the deliveries per second of madsim, the baseline loop and Lightcone on workloads W1 and W2.
 //!
-//! madsim runs programs as tasks that await, over a network that loses and delays, from one seed. It keeps no trace
-//! and no clocks, and the messages here are bytes that need no codec. See `Cargo.toml` for
-//! the command and `docs/performance.md` for the figures.
+//! madsim runs programs as async tasks over a seeded network with loss and delay. It records no trace and no
+//! clocks, and its messages here are raw bytes that need no codec. See `Cargo.toml` for the command and
+//! `docs/performance.md` for the results.
 
 #[cfg(madsim)]
 #[path = "../../common"]

@@ -1,4 +1,5 @@
-//! W1 and W2 as madsim's users would write them: a task a node that receives, and one that sends at times.
+//! Workloads W1 and W2 in idiomatic madsim: each node has a receiving task and, in W2, a task that sends
+//! periodically.
 
 use std::net::{IpAddr, SocketAddr};
 use std::sync::Arc;
@@ -12,10 +13,11 @@ use madsim::time;
 
 use crate::common::workloads::{W1_NODES, W2_FANOUT, W2_LOSS_PPM, W2_NODES, W2_PERIOD, other, scramble};
 
-/// What all messages are tagged with.
+/// The madsim tag used for all messages.
 const TAG: u64 = 1;
 
-/// W1 until there were `deliveries`; how many there were.
+/// Runs the forwarding workload W1 on madsim for at least `deliveries` deliveries, and returns the actual
+/// number.
 pub fn w1(deliveries: usize) -> usize {
     run(W1_NODES, 0.0, deliveries, |me, done| async move {
         let endpoint = bind(me).await;
@@ -29,7 +31,7 @@ pub fn w1(deliveries: usize) -> usize {
     })
 }
 
-/// W2 until there were `deliveries`; how many there were.
+/// Runs the gossip workload W2 on madsim for at least `deliveries` deliveries, and returns the actual number.
 pub fn w2(deliveries: usize) -> usize {
     run(W2_NODES, W2_LOSS_PPM as f64 / 1e6, deliveries, |me, done| async move {
         let endpoint = Arc::new(bind(me).await);
@@ -54,7 +56,7 @@ async fn gossip(endpoint: Arc<Endpoint>, seen: Arc<AtomicUsize>, me: usize) {
     }
 }
 
-/// Runs a program on so many nodes until there were so many deliveries.
+/// Runs `program` on `nodes` nodes until at least `deliveries` messages have been delivered.
 fn run<F: Future<Output = ()> + Send + 'static>(
     nodes: usize,
     loss: f64,
@@ -90,7 +92,7 @@ async fn bind(me: usize) -> Endpoint {
 async fn say(endpoint: &Endpoint, to: usize, number: u64) {
     let mut said = [7; 16];
     said[..8].copy_from_slice(&number.to_le_bytes());
-    // Whoever is not there yet hears nothing.
+    // Ignore errors: a node that has not started yet simply misses the message.
     let _ = endpoint.send_to(address(to), TAG, &said).await;
 }
 

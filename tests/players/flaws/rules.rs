@@ -1,26 +1,29 @@
-//! The stricter rules of the check. They hold for the drawings whose placers promise them, and allow no slack.
+//! Stricter layout rules with no tolerance. They apply only to the kinds of drawing whose layout code
+//! guarantees them.
 
 use lightcone::diagram::shape::{Drawing, Figure, Point, Rect, Shape};
 
 use super::{Flaw, Found, bounds, corners, figures, off, points_near, shrunk, words};
 
-/// Classes of figures. Beside those, `text` stands for each line of text, and `arrow` for an arrow's head or cross.
+/// A list of figure classes. Two are special: `text` matches every line of text, and `arrow` matches an
+/// arrow's head or cross.
 type Classes = &'static [&'static str];
 
-/// What a kind of drawing promises.
+/// The layout guarantees of one kind of drawing.
 #[derive(Clone, Copy)]
 pub struct Rules {
-    /// The boxes of each first kind lie inside the picture, and share nothing with one of the second.
+    /// Pairs of figure class lists. Boxes of the first list must lie inside the drawing and must not overlap
+    /// boxes of the second.
     pub apart: &'static [(Classes, Classes)],
-    /// No opaque box of these lies on the line of any arrow.
+    /// Figure classes whose opaque boxes must not overlap the line of any arrow.
     pub off_arrows: Classes,
-    /// Whether no text is cut to an ellipsis.
+    /// Whether text truncated with an ellipsis counts as a flaw.
     pub is_uncut: bool,
-    /// How far a line of text reaches above its base line, as a share of its size.
+    /// Height of text above its baseline, as a fraction of the font size.
     pub ascent: f64,
-    /// The radius that an event's dot has at least.
+    /// Minimum radius assumed for an event's dot, in pixels.
     pub dot: f64,
-    /// The least distance between two events.
+    /// Minimum distance between two events, in pixels.
     pub pitch: f64,
 }
 
@@ -31,14 +34,15 @@ const TAGS: Classes = &["chip", "cause", "note", "withheld", "harm", "good"];
 impl Rules {
     pub const NONE: Self =
         Self { apart: &[], off_arrows: &[], is_uncut: false, ascent: 0.8, dot: 0.0, pitch: 0.0 };
-    /// Step's board, and its last picture.
+    /// Layout rules for the puzzle board on the Step screen. `ENDING` is for its final picture.
     pub const BOARD: Self = Self { apart: &[TEXTS], is_uncut: true, ascent: 0.75, ..Self::NONE };
     pub const ENDING: Self = Self { apart: &[(TAGS, &["arrow", "event"])], ..Self::NONE };
-    /// An order of the shop, and the same as a strip.
+    /// Layout rules for the diagram of an order in the shop scene. `STRIP` is for its strip form.
     pub const ORDER: Self = Self { apart: &[(WORDS, WORDS)], ..Self::NONE };
     pub const STRIP: Self = Self { apart: &[TEXTS], ..Self::NONE };
 
-    /// A diagram of Draw or Practice whose events have this radius.
+    /// Returns the layout rules for diagrams on the Draw and Practice screens, whose events have radius
+    /// `dot`.
     pub const fn lettered(dot: f64) -> Self {
         const APART: &[(Classes, Classes)] = &[
             (WORDS, WORDS),
@@ -49,12 +53,12 @@ impl Rules {
         Self { apart: APART, dot, ..Self::NONE }
     }
 
-    /// The same with stamps that keep off the arrows.
+    /// Adds the rule that timestamps must not overlap arrows.
     pub const fn with_stamps_off_arrows(self) -> Self {
         Self { off_arrows: &["stamp"], ..self }
     }
 
-    /// Where a drawing breaks them.
+    /// Returns the violations of these rules in `drawing`.
     pub fn flaws(self, drawing: &Drawing) -> Vec<Found> {
         let mut found = Vec::new();
         for (ones, others) in self.apart {
@@ -90,7 +94,8 @@ impl Rules {
         found
     }
 
-    /// The boxes of some classes, each with the places of its figure and its shape.
+    /// Returns the bounding boxes of the given figure classes, each with a unique (figure, shape) ID and its
+    /// figure.
     fn boxes(self, drawing: &Drawing, classes: Classes) -> Vec<((usize, usize), &Figure, Rect)> {
         let (mut all, has_texts) = (Vec::new(), classes.contains(&"text"));
         for (place, figure) in figures(drawing).enumerate().filter(|_| !classes.is_empty()) {
@@ -118,7 +123,7 @@ impl Rules {
     }
 }
 
-/// The box around a figure's boxes, discs, arrowhead or cross, however faint.
+/// Returns the bounding box of a figure's rectangles, circles, arrowhead or cross, including faint ones.
 pub fn extent(figure: &Figure) -> Option<Rect> {
     bounds(figure.shapes.iter().flat_map(|(shape, _)| match *shape {
         Shape::Rect { at, width, height, .. } => corners(Rect::new(at.x, at.y, width, height)).to_vec(),
@@ -137,7 +142,7 @@ fn arrows(drawing: &Drawing) -> impl Iterator<Item = &Figure> {
     figures(drawing).filter(|figure| figure.class == "arrow")
 }
 
-/// The points of an arrow's line.
+/// Returns the points of an arrow's line.
 fn line(arrow: &Figure) -> &[Point] {
     let open = arrow.shapes.iter().find_map(|(shape, _)| match shape {
         Shape::Path { points, closed: false } => Some(&points[..]),
@@ -150,7 +155,8 @@ fn legs(points: &[Point]) -> impl Iterator<Item = (Point, Point)> {
     points.windows(2).map(|it| (it[0], it[1]))
 }
 
-/// The arrows that come within `reach` pixels of an event at which they do not end. `ends` has the events of each arrow.
+/// Reports arrows that pass within `reach` pixels of an event other than their endpoints. `ends` lists each
+/// arrow's endpoints as indices into `events`.
 pub fn through_events(drawing: &Drawing, events: &[Point], ends: &[Vec<usize>], reach: f64) -> Vec<Found> {
     let mut found = Vec::new();
     assert_eq!(arrows(drawing).count(), ends.len(), "each message has an arrow");
@@ -171,7 +177,8 @@ pub fn through_events(drawing: &Drawing, events: &[Point], ends: &[Vec<usize>], 
     found
 }
 
-/// The targets that are smaller than `least` pixels, leave a room, or lie on another.
+/// Reports click targets that are smaller than `least` pixels, extend beyond the size `room`, or overlap
+/// another target.
 pub fn hard_to_hit(targets: &[Rect], least: f64, room: (f64, f64)) -> Vec<Found> {
     let is_hard = |&(nth, area): &(usize, &Rect)| {
         area.width.min(area.height) < least

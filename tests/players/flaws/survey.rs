@@ -1,7 +1,8 @@
-//! Checks the many drawings of a screen. None may break its [`Rules`]. The common rules cost more, and look at a sample,
-//! whose flaws are counted against the list.
+//! Checks the layout of many drawings of one screen. Every drawing must satisfy its [`Rules`]. The more
+//! expensive common rules run on a sample, whose flaw counts are compared with the list of known flaws.
 //!
-//! `LIGHTCONE_PICTURES=folder` writes the sample there as SVG, and its flaws in full.
+//! Set `LIGHTCONE_PICTURES=folder` to write the sampled drawings there as SVG, with the details of their
+//! flaws.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +12,7 @@ use lightcone::diagram::{Theme, svg};
 use super::{Flaw, Found, Rules, read};
 use crate::players::known_flaws;
 
-/// The drawings of one test.
+/// Accumulates the layout flaws of all drawings in one test.
 pub struct Survey {
     scope: &'static str,
     stride: usize,
@@ -21,12 +22,14 @@ pub struct Survey {
 }
 
 impl Survey {
-    /// Its lines of the list begin with `scope`. Of each `stride` drawings, one belongs to the sample.
+    /// Creates a layout survey that fully checks one in every `stride` drawings. `scope` is the prefix of its
+    /// entries in the list of known flaws.
     pub fn new(scope: &'static str, stride: usize) -> Self {
         Self { scope, stride, seen: 0, broken: BTreeSet::new(), counts: BTreeMap::new() }
     }
 
-    /// Checks a drawing. Its flaws are counted with the others of its `group`.
+    /// Checks `drawing` against `rules`. If the drawing is sampled, also adds its other layout flaws to the
+    /// counts for `group`.
     pub fn look(&mut self, group: &str, case: &str, drawing: &Drawing, rules: Rules) {
         self.forbid(&format!("{group}, {case}"), rules.flaws(drawing));
         self.seen += 1;
@@ -45,12 +48,12 @@ impl Survey {
         }
     }
 
-    /// Adds flaws that the list cannot excuse.
+    /// Records flaws that fail the test regardless of the list of known flaws.
     pub fn forbid(&mut self, case: &str, found: Vec<Found>) {
         self.broken.extend(found.into_iter().map(|it| format!("{case}: {it}")));
     }
 
-    /// Fails unless all rules hold, and the sample has only the listed flaws.
+    /// Asserts that no rule was violated and that the sampled drawings have only known flaws.
     pub fn finish(self) {
         let line = |((group, flaw), count)| format!("{}/{group}: {flaw:?} × {count}", self.scope);
         let differences = known_flaws::compare(self.scope, &self.counts.into_iter().map(line).collect());

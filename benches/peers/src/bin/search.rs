@@ -1,7 +1,8 @@
-//! States a second of a search, beside Stateright's on the same model and the same type of state: two-phase commit.
+//! Compares the states per second of Lightcone's search with Stateright's, on the same two-phase commit model
+//! and state type.
 //!
-//! Both search breadth first, on one thread, and keep digests of 64 bits. Stateright also keeps the way to each state, and
-//! so does this. See `docs/performance.md` for the figures.
+//! Both search breadth-first on one thread, and store a 64-bit digest and the path for each state. See
+//! `docs/performance.md` for the results.
 
 use std::time::Instant;
 
@@ -13,13 +14,14 @@ mod commit;
 
 use commit::{Commit, State, Step};
 
-/// Gives more states than fit into the processor's cache, and a search of seconds.
+/// Number of two-phase commit participants, chosen so that the states exceed the CPU cache and a search takes
+/// seconds.
 const PARTICIPANTS: u8 = 8;
 
-/// Searches by each side; the fastest counts.
+/// Number of searches per implementation. The fastest is reported.
 const ROUNDS: usize = 3;
 
-/// The same model as Stateright asks for it.
+/// Adapts the two-phase commit model to Stateright's `Model` trait.
 struct Peer(Commit);
 
 impl Model for Peer {
