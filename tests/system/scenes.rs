@@ -1,7 +1,7 @@
-//! The scenes: what their catalogue promises, what their claims say at their own seeds, and their golden
-//! runs. `tests/sweeps/claims.rs` tries the claims with many seeds.
+//! Tests of the scenes: the consistency of the catalogue, the verdicts of each scene's claims at its default
+//! seed, and the golden runs. `tests/sweeps/claims.rs` checks the claims with many seeds.
 //!
-//! `UPDATE_EXPECT=1 cargo test --test system scenes` rewrites the golden files, to be read in review.
+//! `UPDATE_EXPECT=1 cargo test --test system scenes` rewrites the golden files. Review the resulting diff.
 
 mod audit;
 mod boards;
@@ -30,10 +30,11 @@ use lightcone::scenes::history::local_history;
 use lightcone::scenes::{self, RunSpec, Scene, Verdict};
 use lightcone::sim::{Act, Action, Ended, Engine, EventKind, NodeStatus, Settings, Tape, Trace};
 
-/// How many of a run's events stand in its golden file.
+/// Maximum number of a run's events that are listed in its golden file.
 const GOLDEN_EVENTS: usize = 60;
 
-/// A run to its end, of this scene with these dials of its own or of faults (`owner.dial`, value).
+/// Runs a scene to its end. `dials` sets parameters of the scene or of faults, as (`owner.dial`, value)
+/// pairs.
 fn run(scene: &str, seed: Option<u64>, dials: &[(&str, i64)]) -> (RunSpec, Engine) {
     let settings = Settings {
         dials: dials.iter().map(|(name, value)| ((*name).to_owned(), *value)).collect(),
@@ -53,7 +54,8 @@ fn finish(spec: RunSpec) -> (RunSpec, Engine) {
     (spec, engine)
 }
 
-/// What the claims say in the end: `+` holds, `-` is broken, `?` is not decided.
+/// Returns the final verdicts of the scene's claims, one character each: `+` for holds, `-` for violated and
+/// `?` for undecided.
 fn verdicts((spec, engine): &(RunSpec, Engine)) -> String {
     let sign = |verdict| match verdict {
         Verdict::Holds => '+',
@@ -125,7 +127,8 @@ fn golden_runs_are_as_they_were() {
 #[test]
 fn letters_cross_as_long_as_each_is_written_before_the_other_arrives() {
     assert_eq!(verdicts(&run("crossed-letters", None, &[])), "++++++++");
-    // A way takes 40 ms and up to one more of jitter: what is written 39 ms later has heard nothing.
+    // The one-way latency is 40 ms plus up to 1 ms of jitter, so a letter written 39 ms later is sent before
+    // the first arrives.
     let later = |by: i64| run("crossed-letters", None, &[("crossed-letters.later", by)]);
     assert_eq!(verdicts(&later(39_000_000)), "++++++++");
     assert_eq!(verdicts(&later(42_000_000)), "---+++-+");
@@ -135,7 +138,7 @@ fn letters_cross_as_long_as_each_is_written_before_the_other_arrives() {
     assert_eq!(verdicts(&finish(held)), "---+++-+", "without latency nothing crosses");
 }
 
-/// A run as a person reads it: its first events, how many there are, and its hash.
+/// Formats a run for its golden file: the first events, the event and message counts, and the trace hash.
 fn shown(scene: &Scene, trace: &Trace) -> String {
     let mut text = format!("{} · seed {}\n\n", scene.id, scene.seed.0);
     for event in trace.events().take(GOLDEN_EVENTS) {

@@ -1,6 +1,7 @@
-//! Traitors: their faces, and that nothing is forged.
+//! Tests of traitors (Byzantine nodes). A traitor runs two instances of the program, called faces, and cannot
+//! forge other nodes' messages.
 //!
-//! What the search finds with them is in `tests/sweeps/sandbox/traitors.rs`.
+//! The searches with traitors are tested in `tests/sweeps/sandbox/traitors.rs`.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +17,8 @@ use super::programs::{folder, pbft, rustc};
 use super::unchecked::command;
 use super::{finish, spec};
 
-/// Each node draws a number, sends it to all after 10 ms, and keeps what it hears.
+/// A program in which each node picks a random number, broadcasts it after 10 ms, and stores the numbers that
+/// it receives.
 const GOSSIP: &str = r#"// nodes: 4
 // traitors: 1
 // faults: none
@@ -44,7 +46,8 @@ const LIE: &str = "fn lie(message: Message) -> Message {
 }
 ";
 
-/// A run with plans, each from so many ms on.
+/// Returns a run of the program `text` with planned faults, each given as (start time in milliseconds,
+/// fault).
 fn planned(text: &str, plans: &[(u64, Disruption)]) -> RunSpec {
     let at = |ms| TrueTime::ZERO + Duration::millis(ms);
     let action = |(from, fault): &(u64, Disruption)| Action {
@@ -64,13 +67,13 @@ fn memory(ended: &Engine, node: u16) -> Value {
     ended.memory(NodeId(node)).expect("it runs")
 }
 
-/// The numbers that a state has heard from a node.
+/// Returns the numbers that a node with the given `state` has received from node `from`.
 fn heard(state: &Value, from: u16) -> Vec<u64> {
     let all = state["heard"].as_array().expect("a list").iter();
     all.filter(|it| it[0] == json!(from)).map(|it| it[1].as_u64().expect("a number")).collect()
 }
 
-/// The numbers that a traitor's faces have drawn.
+/// Returns the random numbers picked by the two program instances of the traitor `node`.
 fn drawn(ended: &Engine, node: u16) -> [u64; 2] {
     let state = memory(ended, node);
     [&state, &state["second face"]].map(|face| face["own"].as_u64().expect("a number"))
@@ -180,7 +183,8 @@ fn the_story_names_the_faces_and_leads_through_both() {
     {
         assert!(story.contains(part), "{part}: {story}");
     }
-    // N1's message reaches both faces in one turn, and only the second one's answer is too large.
+    // N1's message reaches both of the traitor's instances in one turn, and only the second instance's reply
+    // is altered by `lie`.
     let text = GOSSIP.replace(
         "self.heard.push((from, number));",
         "self.heard.push((from, number));

@@ -1,4 +1,5 @@
-//! The debugger's turns, against the engine's trace and against what the programs print about themselves.
+//! Compares what the debugger shows for each turn with the engine's trace and with the programs' own printed
+//! output.
 
 use lightcone::base::NodeId;
 use lightcone::scenes::sandbox::turns::{Input, OutputKind, TurnKind, Turns};
@@ -7,7 +8,8 @@ use lightcone::sim::{Act, Engine, EventKind, Face};
 
 use super::{SHIPPED, TOUR, finish, spec, stormy};
 
-/// Each `LINE` becomes the number of its line. The handlers also print their input, and their fields before and after.
+/// A program whose handlers print their input, and their fields before and after the call. The test replaces
+/// each `LINE` with its line number.
 const REPORTER: &str = r#"// nodes: 3
 // ends: 6 s
 #[derive(Clone, Debug)]
@@ -61,7 +63,7 @@ fn printed(turns: &Turns, turn: usize) -> Vec<String> {
     lines.collect()
 }
 
-/// `name value`, or `name old → value`.
+/// Formats each node field at `turn` as `name value`, or as `name old → value` if the turn changed it.
 fn fields(turns: &Turns, turn: usize) -> Vec<String> {
     let fields = turns.details(turn).fields.into_iter().map(|field| match field.old {
         Some(old) => format!("{} {old} → {}", field.name, field.value),
@@ -128,7 +130,8 @@ fn a_last_change_is_the_latest_turn_of_that_face_with_an_old_value() {
     assert_eq!((turns.last_change(9, 3), turns.last_change(usize::MAX, 0)), (None, None));
 }
 
-/// The judge also asserts that each recorded call has the outcome and the steps of the ordinary one.
+/// While this test runs, the judge also asserts that each handler call recorded for the debugger has the same
+/// outcome and steps as the ordinary call.
 #[test]
 fn the_turns_of_every_shipped_program_agree_with_its_trace() {
     let mut requests = 0;

@@ -1,4 +1,5 @@
-//! Checks, handlers and tests that no run would use are honoured, refused or named, and never reported as kept.
+//! Tests checks, handlers and unit tests that a run would not normally call. Each must be run, rejected or
+//! warned about, and never silently reported as passing.
 
 use lightcone::app::{Model, Msg, screen};
 use lightcone::scenes::Verdict;
@@ -6,7 +7,8 @@ use lightcone::scenes::sandbox::{self, Review};
 
 use super::{SHIPPED, finish, spec};
 
-/// Each node counts to 1 when its timer runs out. `methods` is line 8, and `rest` line 10.
+/// Builds a program in which each node increments `count` to 1 when its timer fires. `methods` is inserted on
+/// line 8, and `rest` on line 10.
 fn text(methods: &str, rest: &str) -> String {
     format!(
         "// faults:
@@ -26,7 +28,7 @@ const TRUE: &str = "fn always(nodes: &[Node]) { assert!(nodes[0].count < 2); }";
 const FALSE: &str = "{ assert!(nodes[0].count == 0); }";
 const FAILING_TEST: &str = "#[test] fn fresh() { assert_eq!(Node::default().count, 1); }";
 
-/// The status, stdout and stderr of a command on a text.
+/// Runs a CLI command on the program `text`, and returns the exit status, stdout and stderr.
 pub(super) fn command(name: &str, args: &[&str], text: &str) -> (u8, String, String) {
     let path = format!("{}/{name}.rs", env!("CARGO_TARGET_TMPDIR"));
     std::fs::write(&path, text).expect("it can be written");

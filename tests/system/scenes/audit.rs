@@ -1,4 +1,5 @@
-//! Sums of what three stations have: by clocks, by markers, and where markers are overtaken.
+//! Tests the `audit` scene, which sums the stock of three stations from a snapshot triggered by clocks or by
+//! markers.
 
 use super::*;
 

@@ -1,11 +1,13 @@
-//! What the boards give when they are measured, against tables that were worked out by other means.
+//! Compares the scenes' boards (tables of results measured under combinations of settings) with independently
+//! derived tables.
 
 use lightcone::app::matrix::{self, Board as Count};
 use lightcone::explore::matrix::Worker;
 use lightcone::explore::{Matrix, Tally};
 use lightcone::scenes::board::{self, Board};
 
-/// Measures a board with so many runs a cell; what its first question counted, row by row.
+/// Simulates `runs` runs for each cell of a settings table. Returns the tally of each cell's first
+/// measurement, indexed by row and column.
 fn measured(board: &Board, runs: u64) -> Vec<Vec<Tally>> {
     let mut matrix = Matrix::of_board(board).expect("settings that fit");
     matrix.seeds = 0..runs;
@@ -23,11 +25,13 @@ fn measured(board: &Board, runs: u64) -> Vec<Vec<Tally>> {
     tallies
 }
 
-/// Which remedy bears which trouble: found by a model of its own, which knows instants and no simulator.
+/// The expected table shows which mitigation tolerates which failure. It comes from a separate timing model
+/// that does not use the simulator.
 #[test]
 fn only_tokens_at_reads_and_writes_bear_all_troubles() {
     let expected = [
-        // none, looks again, off then next, next then off, tokens at writes, tokens at reads and writes
+        // Columns: no mitigation, check the lease again, power off then hand over, hand over then power off,
+        // fencing tokens on writes, fencing tokens on reads and writes.
         "x.....", "xx....", "x..xx.", "xxxx..", "xxxxx.", "xx....",
     ];
     let board = board::find("ghost", "troubles").expect("a board");
@@ -52,13 +56,14 @@ fn with_three_backends_only_hedging_meets_the_target_on_every_day() {
     assert_eq!(found, [[false, false], [false, true], [false, false], [true, true]]);
 }
 
-/// In how many of so many runs the first question was answered by yes, row by row and column by column.
+/// Returns, for each row and column of a settings table, in how many of `runs` runs the cell's first claim
+/// held.
 fn held(board: &Board, runs: u64) -> Vec<Vec<u64>> {
     let row = |row: Vec<Tally>| row.iter().map(|tally| tally.held).collect();
     measured(board, runs).into_iter().map(row).collect()
 }
 
-/// All runs of a board, counted as the page does.
+/// Simulates all runs of a settings table and tallies the results as the page does.
 fn counted(board: &Board) -> Count {
     let mut count = Count::new(Matrix::of_board(board).expect("settings that fit"));
     let mut worker = Worker::default();
@@ -69,7 +74,8 @@ fn counted(board: &Board) -> Count {
     count
 }
 
-/// The four classes of Abadi's paper, with an example each; the costs follow from ways of 1 and of 20 ms.
+/// Checks one example of each of the four PACELC classes in Abadi's paper. The response times follow from
+/// one-way latencies of 1 ms and 20 ms.
 #[test]
 fn each_of_the_four_stores_has_its_own_place() {
     let board = board::find("two-questions", "stores").expect("a board");
@@ -84,8 +90,8 @@ fn each_of_the_four_stores_has_its_own_place() {
 
 #[test]
 fn each_store_of_the_ladder_breaks_what_it_can_break() {
-    // Linearizable, sequential, causal, read your writes.
-    // Who reads the newest of two can read backward, which breaks all that is asked of more than one's own writes.
+    // Columns: linearizable, sequential, causal, read your writes. A client that reads the newer of two
+    // replicas can see values go backwards, which violates every level except read your writes.
     let expected = ["xxxx", "xxx.", "xxx.", "xx..", "x...", "...."];
     let board = board::find("promises", "ladder").expect("a board");
     let tallies = measured(board, board.runs);
@@ -95,11 +101,12 @@ fn each_store_of_the_ladder_breaks_what_it_can_break() {
     }
 }
 
-/// What is proven of each protocol: FloodSet bears a crash where time has a bound, votes and terms bear any time, and generals by
-/// word of mouth a liar among four, where time has a bound. Each cell outside of that has runs that disagree.
+/// Checks the proven guarantees of each protocol. FloodSet tolerates a crash if delays are bounded, Paxos and
+/// Ben-Or tolerate any delay, and the oral messages algorithm tolerates one traitor among four if delays are
+/// bounded. Every combination outside these guarantees has runs that violate agreement.
 #[test]
 fn each_protocol_disagrees_outside_of_its_model_alone() {
-    // One stops; calm later and one comes back; no bound and one stops; one lies.
+    // Columns: one crash; partial synchrony with a restart; asynchrony with one crash; one traitor.
     let expected = [".xxx", "...x", "...x", ".xx."];
     let board = board::find("models", "models").expect("a board");
     let tallies = measured(board, board.runs);
@@ -114,7 +121,8 @@ fn only_fixed_rules_against_a_network_that_plays_never_end() {
     assert_eq!(held(board, 40), [[40, 40], [40, 40], [0, 40]]);
 }
 
-/// FLP: no deterministic protocol always agrees and finishes under asynchrony with one crash. Sampled runs do not show that.
+/// By the FLP result, no deterministic protocol always agrees and terminates under asynchrony with one crash.
+/// The table must show this even though sampled runs do not reveal it.
 #[test]
 fn no_sampled_tick_stands_where_theory_rules_it_out() {
     let board = board::find("models", "models").expect("a board");

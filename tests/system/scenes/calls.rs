@@ -1,4 +1,5 @@
-//! The scenes about one exchange: detectors, calls, retries, delivery, batches, the herd, and the generals.
+//! Tests the scenes about request and reply: failure detectors, remote calls, retries, delivery guarantees,
+//! batching, the thundering herd and the two generals.
 
 use super::*;
 
@@ -6,7 +7,8 @@ use super::*;
 fn a_fixed_timeout_goes_on_suspecting_the_living_and_those_that_learn_stop() {
     let with = |dials: &[(&str, i64)]| verdicts(&run("timeouts", None, dials));
     let found: Vec<String> = (0..6).map(|detector| with(&[("timeouts.detector", detector)])).collect();
-    // Fixed, mean × k, RFC 6298, p99, φ, and φ with exponential gaps, which has not noticed by the end.
+    // Detectors: fixed, mean × k, RFC 6298, p99, φ accrual, and φ accrual with exponential intervals. The
+    // last has not detected the failure by the end of the run.
     assert_eq!(found, ["+-+-+", "+++++", "+++++", "+++++", "+++++", "++-++"]);
     assert_eq!(
         with(&[("timeouts.timeout", 2_000_000_000)]),
@@ -32,7 +34,8 @@ fn a_remote_call_ends_in_four_ways_and_in_fewer_where_the_network_is_reliable() 
     let assume = [("reliable".to_owned(), true)].into();
     let held =
         RunSpec::new("local-and-remote", None, Settings { assume, ..Settings::default() }, Tape::default());
-    // The crash is left: a result that was never sent, and a question that nobody was there to hear.
+    // The crash still causes two outcomes: a reply that is never sent, and a request that arrives while the
+    // server is down.
     assert_eq!(verdicts(&finish(held.expect("it can be held"))), "+-++++");
 }
 
@@ -40,7 +43,8 @@ fn a_remote_call_ends_in_four_ways_and_in_fewer_where_the_network_is_reliable() 
 fn a_naive_call_hangs_where_a_careful_one_returns_with_the_step_that_failed() {
     let with = |trouble| run("calls", None, &[("calls.trouble", trouble)]);
     let found: Vec<String> = (0..7).map(|trouble| verdicts(&with(trouble))).collect();
-    // None, cut before, after connecting, crash, pause, cut in the answer, refusal.
+    // Failures: none, cut before connecting, cut after connecting, crash, pause, cut during the reply,
+    // connection refused.
     assert_eq!(found, ["+--++++", "?+++++-", "++++++-", "+++-++-", "+-+-+++", "++++++-", "?-+-+++"]);
     let errors = (0..7).map(|trouble| {
         let (_, engine) = with(trouble);
@@ -68,10 +72,11 @@ fn each_remedy_keeps_what_it_promises_and_breaks_where_it_does_not() {
         verdicts(&run("thruster", None, &dials))
     };
     let all = |crash| (0..6).map(|remedy| with(remedy, crash, 16)).collect::<Vec<_>>();
-    // None, keys in one step, burn then record, record then burn, conditional write, set.
+    // Mitigations: none, idempotency keys recorded atomically, burn then record, record then burn,
+    // conditional write, setting an absolute value.
     assert_eq!(all(0), ["+-+-++", "++++++", "++++++", "++++++", "++++++", "+++-++"]);
     assert_eq!(all(1), ["+-+-++", "++++++", "+-+-++", "++--++", "++++++", "+++-++"]);
-    // The repetition of command 1 comes after 2 and 3.
+    // The retry of command 1 arrives after commands 2 and 3.
     assert_eq!([1, 2, 3].map(|window| with(1, 0, window)), ["+-+-++", "+-+-++", "++++++"]);
     assert_eq!(with(4, 0, 1), "++++++", "a condition needs no window");
 }
@@ -96,7 +101,8 @@ fn at_most_once_loses_at_least_once_doubles_and_two_ways_lead_to_once() {
 fn a_batch_pays_one_journey_and_a_compact_codec_few_bytes() {
     let with = |asks, codec| verdicts(&run("batch", None, &[("batch.asks", asks), ("batch.codec", codec)]));
     let found: Vec<[String; 2]> = (0..3).map(|asks| [with(asks, 0), with(asks, 1)]).collect();
-    // In turn, each at once, in one batch; in JSON and in the compact codec.
+    // Requests are sent one by one, concurrently, or in one batch. Each pair is for JSON and for the compact
+    // codec.
     assert_eq!(found, [["---+", "--++"], ["---+", "+-++"], ["-+-+", "++++"]]);
 }
 
@@ -104,7 +110,8 @@ fn a_batch_pays_one_journey_and_a_compact_codec_few_bytes() {
 fn growing_pauses_thin_the_columns_and_drawn_ones_take_them_apart() {
     let of = |pauses| verdicts(&run("herd", None, &[("herd.pauses", pauses)]));
     assert_eq!([of(0), of(1), of(2)], ["+--", "++-", "+++"]);
-    // Over many seeds: six of twelve drawn pauses fall within 50 ms now and then, twelve equal ones always.
+    // Over many seeds, six of the twelve retries only occasionally fall within 50 ms if the backoff is
+    // random. With identical backoffs they always do.
     let columns = |pauses| {
         let is_broken =
             |seed: &u64| verdicts(&run("herd", Some(*seed), &[("herd.pauses", pauses)])).ends_with('-');
@@ -148,7 +155,8 @@ fn the_last_messenger_parts_the_generals_and_its_number_says_whom() {
     }
 }
 
-/// How and at which millisecond the client's call ends in the scene `firewall`.
+/// Runs the `firewall` scene and returns the outcome of the client's call and its end time in milliseconds,
+/// or `None` if the call never ends.
 fn tcp_call(trouble: i64, at_millis: i64, keepalive: i64) -> Option<(String, u64)> {
     let dials = [
         ("firewall.trouble", trouble),
@@ -163,8 +171,8 @@ fn tcp_call(trouble: i64, at_millis: i64, keepalive: i64) -> Option<(String, u64
 
 #[test]
 fn tcp_reports_a_broken_connection_only_to_an_end_that_sends() {
-    // By hand: the request leaves at 500 ms, a hop takes 150 ms, and the server works for 1 s. So the acknowledgement
-    // passes the firewall at 950 ms and arrives at 1,100 ms, and the reply passes at 1,950 ms.
+    // The request leaves at 500 ms, a hop takes 150 ms, and the server works for 1 s. So the acknowledgement
+    // passes the firewall at 950 ms and arrives at 1,100 ms, and the reply passes the firewall at 1,950 ms.
     let ends = |how: &str, millis| Some((how.to_owned(), millis));
     assert_eq!(tcp_call(0, 1_300, 0), ends("done", 2_100));
     assert_eq!(tcp_call(1, 900, 0), ends("timed out", 500 + 1_000 + 2_000 + 4_000));

@@ -1,4 +1,5 @@
-//! Rows of cards that a learner reads a result from, at the instants at which they could mislead.
+//! Tests the rows of node cards that show a result to the learner, at the times when they could be
+//! misleading.
 
 use lightcone::sim::{Item, MessageRef, Widget};
 
@@ -14,7 +15,8 @@ fn run_until(engine: &mut Engine, millis: u64) {
     {}
 }
 
-/// A row as text: `_` is an empty slot, and `!` follows what is drawn as a failure.
+/// Formats the row `label` of a node's card as text. `_` is an empty slot, and `!` follows an item that is
+/// drawn as a failure.
 fn row(engine: &Engine, id: &str, label: &str) -> String {
     let card = engine.cards(engine.now()).into_iter().find(|card| engine.trace().name(card.node) == id);
     let row = card.expect("a node").rows.into_iter().find(|row| row.label == label).expect("a row");

@@ -1,4 +1,4 @@
-//! The scenes about time: last write wins and the clocks of a partitioned network.
+//! Tests the scenes about time: last write wins, and clocks in a partitioned network.
 
 use super::*;
 
@@ -11,7 +11,8 @@ fn the_wall_clock_loses_later_writes_the_hybrid_clock_concurrent_ones_and_versio
 #[test]
 fn skew_loses_a_write_as_soon_as_it_exceeds_the_time_that_the_news_took() {
     let with = |skew| verdicts(&run("last-write-wins", None, &[("last-write-wins.skew", skew)]));
-    // Three lines of 300 µs and 100 µs of thinking. A draw falls to the second station.
+    // The writes are 1 ms apart: three hops of 300 µs plus 100 µs of processing. The second station wins a
+    // tie.
     assert_eq!([with(0), with(1_000_000), with(1_000_001)], ["-+-+++", "-+-+++", "+--+++"]);
     let settings = Settings { assume: [("clocks".to_owned(), true)].into(), ..Settings::default() };
     let held = RunSpec::new("last-write-wins", None, settings, Tape::default()).expect("there are clocks");
@@ -76,7 +77,8 @@ fn logical_clocks_are_right_through_partitions_and_a_crash_and_wall_clocks_are_n
 
 #[test]
 fn wall_clocks_put_no_effect_before_its_cause_while_they_differ_by_less_than_the_way() {
-    // Two clocks differ by up to twice the offset and, after 80 s, by up to 8 ms of drift: less than 18 ms.
+    // Two clocks differ by up to twice the offset, plus up to 8 ms of drift after 80 s. The total is below
+    // the latency of 18 ms.
     for seed in 0..10 {
         let found = verdicts(&run("clock-sync", Some(seed), &[("clocks.offset", 4_000_000)]));
         assert_eq!(found, "+++++", "seed {seed}");
@@ -97,7 +99,8 @@ fn a_receive_that_a_crash_tears_from_its_write_is_what_a_disk_cannot_save() {
     let turns: Vec<u64> = trace.events().filter(is_receive).map(|event| trace.turn_of(event)).collect();
     let torn = |turn: u64| {
         let action = |after_turn, act| Action { after_turn, act };
-        // The restart is asked for at once and comes when an outage has lasted long enough to be seen.
+        // The restart is requested immediately, but takes effect only once the outage has lasted long enough
+        // to be visible.
         let actions =
             vec![action(turn - 1, Act::CrashAfter(satellite, 0)), action(turn, Act::Restart(satellite))];
         let tape = Tape::new(actions).expect("in order");
@@ -110,7 +113,8 @@ fn a_receive_that_a_crash_tears_from_its_write_is_what_a_disk_cannot_save() {
 
 #[test]
 fn who_hears_after_writing_has_passed_nothing_on() {
-    // G3 writes its summary a second after G1 has told it: what takes longer than that is not in it.
+    // G3 writes its summary one second after G1 sends its report, so a report that takes longer is not
+    // included.
     let with = |millis: i64| verdicts(&run("inquiry", None, &[("inquiry.takes", millis * 1_000_000)]));
     assert_eq!([with(1_800), with(1_001), with(999)], ["++++", "++++", "-+++"]);
 }

@@ -1,4 +1,5 @@
-//! Rules of delivery: the shortest orders that break them, and one that no order breaks.
+//! Tests broadcast delivery rules. Finds the shortest interleavings in which unordered and FIFO delivery go
+//! wrong, and checks that causal delivery has none.
 
 use std::sync::Arc;
 
@@ -13,7 +14,8 @@ const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);
 const C: NodeId = NodeId(2);
 
-/// Three nodes that tell these targets at the script's steps, in every order in which messages can arrive.
+/// Builds the state space of all message interleavings for three nodes that deliver by `rule`. `told` lists
+/// the scripted broadcasts as (sender, value) pairs.
 fn orders(rule: Rule, told: &[(NodeId, u64)]) -> Orders {
     let mut setup = RunSpec::of(scenes::find("answer-first").expect("a scene")).setup();
     let mut script = Script::default();
@@ -31,7 +33,8 @@ fn read(orders: &Orders, moment: &Moment, node: NodeId) -> Vec<u32> {
     alone.program::<Herald>().expect("it is up").read().to_vec()
 }
 
-/// The number of steps of the shortest order in which C has read so many messages of A and of B; `None` if there is none.
+/// Returns the length of the shortest interleaving that reaches a state satisfying `is_it`, or `None` if no
+/// such state is reachable.
 fn steps_to(rule: Rule, told: &[(NodeId, u64)], is_it: impl Fn(&Orders, &Moment) -> bool) -> Option<usize> {
     let orders = orders(rule, told);
     let outcome = Search::new(&orders, |moment| is_it(&orders, moment), 1_000_000).run();
@@ -44,17 +47,17 @@ fn steps_to(rule: Rule, told: &[(NodeId, u64)], is_it: impl Fn(&Orders, &Moment)
 
 #[test]
 fn each_rule_but_the_last_has_a_shortest_order_that_breaks_it() {
-    // A says 1, A says 2, and the second reaches C. As it comes, C has read the second and not the first, which a later
-    // arrival of the first shows: it is read behind it.
+    // A broadcasts 1 and then 2, and 2 reaches C first. With unordered delivery, C delivers 2 at once, and 1
+    // only when it arrives later.
     let twice = [(A, 1), (A, 2)];
     let second_first = |orders: &Orders, moment: &Moment| read(orders, moment, C)[0] == 2;
     assert_eq!(steps_to(Rule::AsItComes, &twice, second_first), Some(3), "says, says, and 2 reaches C");
     assert_eq!(steps_to(Rule::EachSender, &twice, second_first), Some(4), "both must reach C");
-    // A says 1, B reads it and says 2, and the second reaches C.
+    // A broadcasts 1, B delivers it and broadcasts 2, and 2 reaches C first.
     let answered = [(A, 1), (B, 2)];
     let without_cause = |orders: &Orders, moment: &Moment| {
         let (of_c, of_b) = (read(orders, moment, C), read(orders, moment, B));
-        // B had read A's when it said its own: only then is A's a cause.
+        // A's message is a cause of B's only if B had delivered it before broadcasting.
         of_c[1] == 1 && of_c[0] == 0 && of_b[0] == 1 && {
             let alone = orders.node(moment, B);
             alone.memory().is_some_and(|memory| memory["told"][0][0][0] == 1)
@@ -72,7 +75,7 @@ fn causes_first_breaks_in_no_order_of_three_messages_and_nothing_waits_for_ever(
             for third in [A, B, C] {
                 let told = [(first, 1), (second, 2), (third, 3)];
                 let orders = orders(Rule::CausesFirst, &told);
-                // Of each message what it rests on, as its author's own memory has it.
+                // Each message's causal dependencies are taken from its sender's own state.
                 let is_bad = |moment: &Moment| {
                     let memories: Vec<_> = [A, B, C].map(|node| orders.node(moment, node)).into();
                     let told: Vec<(usize, Vec<u32>)> = memories
@@ -104,7 +107,7 @@ fn causes_first_breaks_in_no_order_of_three_messages_and_nothing_waits_for_ever(
                 let mut search = Search::new(&orders, is_bad, 1_000_000);
                 assert_eq!(search.run(), Outcome::Complete, "{told:?}");
                 states += search.states();
-                // Where nothing is under way any more, nothing is held back.
+                // Once no message is in flight, no node may still be buffering one.
                 let waits = |moment: &Moment| {
                     let mut choices = Vec::new();
                     lightcone::explore::search::System::choices(&&orders, moment, &mut choices);

@@ -1,4 +1,5 @@
-//! The eight fallacies: each shows in the scene that has a switch for each, and the careful version falls to two of them.
+//! Tests the `fallacies` scene. Each of the eight fallacies affects the run, and the careful version of the
+//! program fails only when two are combined.
 
 use super::*;
 
@@ -13,7 +14,8 @@ const EIGHT: [&str; 8] = [
     "homogeneous",
 ];
 
-/// A run with these assumptions broken.
+/// Runs the `fallacies` scene with the faults in `broken` enabled. `care` is 1 for the careful version of the
+/// program.
 fn without(broken: &[&str], care: i64) -> (RunSpec, Engine) {
     let assume = broken.iter().map(|id| ((*id).to_owned(), false)).collect();
     let dials = [("fallacies.care".to_owned(), care)].into();
@@ -28,7 +30,7 @@ fn each_of_the_eight_shows_in_its_own_name_and_changes_what_happens() {
     for id in EIGHT {
         let (_, engine) = without(&[id], 0);
         let trace = engine.trace();
-        // Somewhere a message bears the fault's name, and what the nodes live through is another story.
+        // The fault is recorded in the fate of some message, and it changes the timing of the events.
         let signs = trace.fates().filter(|entry| entry.fault == id).count();
         assert!(signs > 0, "{id} signs no message");
         let times = |trace: &Trace| trace.events().map(|event| trace.at(event)).collect::<Vec<_>>();

@@ -1,4 +1,4 @@
-//! The scenes about load: what each remedy does to the claims at the scene's seed.
+//! Tests the scenes about load: how each mitigation affects the claims at the scene's default seed.
 
 use super::*;
 
@@ -6,7 +6,7 @@ use super::*;
 fn a_slow_node_brings_the_others_down_and_each_remedy_but_one_keeps_them_up() {
     let with = |remedy| verdicts(&run("cascade", None, &[("cascade.remedy", remedy)]));
     let found: Vec<String> = (0..7).map(with).collect();
-    // None, circuit breaker, bulkhead, backpressure, load shedding, rate limit, hedged request.
+    // Mitigations: none, circuit breaker, bulkhead, backpressure, load shedding, rate limit, hedged request.
     assert_eq!(found, ["+-+++", "-++++", "-++++", "+++++", "+++++", "+++++", "+--++"]);
     let calm = [("cascade.slowness", 1), ("cascade.load", 3)];
     assert_eq!(&verdicts(&run("cascade", None, &calm))[..2], "-+", "where nobody is slow, all is well");
@@ -18,7 +18,7 @@ fn a_circuit_is_constant_packets_waste_nothing_and_a_stream_loses_nothing() {
         let dials = [("circuit.sharing", sharing), ("circuit.sender", sender), ("circuit.load", load)];
         verdicts(&run("circuit", None, &dials))
     };
-    // Constant, never idle in vain, nothing dropped, all delivered, nothing late.
+    // Claims: constant delay, no wasted slot, nothing dropped, everything delivered, nothing late.
     assert_eq!(with(0, 0, 80), "+-+++");
     assert_eq!(with(0, 0, 130), "+--++", "B and C lose; A does not notice");
     assert_eq!(with(1, 0, 80), "-++++");
@@ -28,12 +28,12 @@ fn a_circuit_is_constant_packets_waste_nothing_and_a_stream_loses_nothing() {
 
 #[test]
 fn callers_find_a_service_that_moved_by_what_they_know_of_it() {
-    // A after the first move and the second, B, C, E.
+    // The claims concern caller A after the first move, A after the second move, and callers B, C and E.
     assert_eq!(verdicts(&run("addresses", None, &[])), "+--++");
     for ttl in [500_000_000, 2_000_000_000, 60_000_000_000] {
         assert_eq!(verdicts(&run("addresses", None, &[("addresses.ttl", ttl)])), "+--++", "{ttl}");
     }
-    // Where nothing moves, nobody fails.
+    // No call fails before the service moves.
     let (_, engine) = run("addresses", None, &[]);
     let trace = engine.trace();
     let early = TrueTime::ZERO + Duration::secs(7);
@@ -47,7 +47,7 @@ fn a_number_changes_its_meaning_during_a_rollout_unless_it_says_what_it_means() 
         let dials = [("versions.custom", custom), ("administrator.lag", lag)];
         verdicts(&run("versions", None, &dials))
     };
-    // The number, number and version, both numbers, negotiated.
+    // Message formats: number only, number with a version, both numbers, negotiated.
     assert_eq!([0, 1, 2, 3].map(|custom| with(custom, 8_000_000_000)), ["-+-+", "+--+", "++++", "++++"]);
     assert_eq!(with(0, 0), "-+-+", "installed everywhere at once, it still meets reports that are under way");
     let settings = Settings { assume: [("administrator".to_owned(), true)].into(), ..Settings::default() };
@@ -60,7 +60,8 @@ fn each_of_the_real_causes_shows_in_its_own_way() {
     let with = |cause, obeys| {
         verdicts(&run("real-causes", None, &[("real-causes.cause", cause), ("real-causes.obeys", obeys)]))
     };
-    // Visits in time, none refused, nobody alive taken over from, no pair off, and the law of the first shot.
+    // Claims: all visits are served in time, none is refused, no live server is taken over, no pair is
+    // entirely off, and one of each pair stays on if the switch obeys only servers that have not been shot.
     let expected = ["+++++", "-++++", "-++++", "-++++", "-++++", "-+-++", "-++++", "+-+++", "-+--+"];
     assert_eq!([0, 1, 2, 3, 4, 5, 6, 7, 8].map(|cause| with(cause, 0)), expected);
     assert_eq!([with(8, 1), with(8, 2)], ["-+-++"; 2], "one of each pair is left, or all are");
@@ -112,7 +113,7 @@ fn a_day_of_chaos_has_two_ways_through_it_with_two_points() {
         let cost = [front, backends, rollout].iter().filter(|dial| **dial > 0).count();
         assert_eq!(found.starts_with('+'), cost <= 2, "{dials:?}: {found}");
     }
-    // A hedged request, or a fourth backend, each with a version that is put back.
+    // The solutions are hedged requests or a fourth backend, each combined with rollback.
     assert_eq!(ways, [(3, 0, 2), (0, 1, 2)]);
     assert_eq!(verdicts(&run("chaos-day", None, &[])), "+----", "without a remedy nothing holds");
 }

@@ -1,4 +1,5 @@
-//! What programs say of themselves beside their events: it changes no run, and it goes back, branches and crashes with it.
+//! Tests notes: the spans, beliefs and operations that programs record alongside their events. Notes do not
+//! change a run, and they follow its rewinds, branches and crashes.
 
 use std::sync::Arc;
 
@@ -10,14 +11,15 @@ use serde::Serialize;
 
 use super::*;
 
-/// A scene's own program, with notes of each kind around what it does in each turn.
+/// A wrapper around a scene's program that records spans, beliefs and operations around each of its handler
+/// calls.
 #[derive(Clone, Serialize)]
 struct Talkative {
     #[serde(skip)]
     program: Box<dyn Program>,
     turns: u32,
     call: Option<Call>,
-    /// Whether it does something about each message, a turn later. That is an event.
+    /// Whether to record a `delivers` event for each received message in the node's next turn.
     delivers: bool,
     kept: Option<Received>,
 }
@@ -75,7 +77,7 @@ impl Program for Talkative {
     }
 }
 
-/// A scene whose programs talk.
+/// Returns the setup of `scene` with every program wrapped in `Talkative`, so that it records notes.
 fn talkative(scene: &'static Scene, delivers: bool) -> Arc<Setup> {
     let mut setup = RunSpec::of(scene).setup();
     let spawn = Arc::clone(&setup.spawn);
@@ -113,7 +115,7 @@ fn notes_change_no_run() {
 
 #[test]
 fn notes_go_back_and_branch_with_the_run() {
-    // A scene in which a node crashes and comes back.
+    // In this scene a node crashes and restarts.
     let setup = talkative(scenes::find("thruster").expect("a scene"), false);
     let notes = |engine: &Engine| engine.trace().notes().map(|note| format!("{note:?}")).collect::<Vec<_>>();
     let fresh = |tape: &Tape, turns: u64| {

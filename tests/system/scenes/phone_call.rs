@@ -1,4 +1,5 @@
-//! Stamps of two orders by clocks that are off, with and without a wait, against the times worked out by hand.
+//! Compares the timestamps that skewed clocks give to two commands, with and without commit wait, with
+//! independently calculated values.
 
 use std::sync::Arc;
 
@@ -11,8 +12,11 @@ use super::*;
 const G1: NodeId = NodeId(1);
 const G2: NodeId = NodeId(3);
 
-/// The stamps of the two orders in nanoseconds, counted from the true time of the first, and whether it was done first. The
-/// clocks are ahead by these nanoseconds.
+/// Runs the `phone-call` scene and returns the timestamps of its two commands, and whether they were executed
+/// in order. The timestamps are relative to the true time of the first command.
+///
+/// `admits` is the assumed clock error bound, and `g1` and `g2` are the stations' clock offsets. All times
+/// are in nanoseconds.
 fn stamps(admits: i64, (g1, g2): (i64, i64), waits: bool) -> (i64, i64, bool) {
     let dials = [
         ("phone-call.admits".to_owned(), admits),

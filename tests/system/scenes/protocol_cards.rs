@@ -1,10 +1,10 @@
-//! The cards of the protocols of order and agreement, against what the trace says of the same run.
+//! Compares the node cards of the ordering and agreement protocols with the trace of the same run.
 
 use lightcone::sim::{EntryState, Item, Widget};
 
 use super::*;
 
-/// A run at its start, with dials as a person writes them.
+/// Starts a run of `scene`, with its dials given as (name, value) pairs of strings.
 fn start(scene: &str, dials: &[(&str, &str)]) -> Engine {
     RunSpec::of(scenes::find(scene).expect("a scene")).with_dials(dials).expect("its dials").start()
 }
@@ -170,7 +170,8 @@ fn the_deposed_leaders_log_strikes_out_the_write_that_was_never_confirmed() {
     }
 }
 
-/// Log Matching: on all cards and at all times, an entry has one term, and once committed it stays so.
+/// Checks the Log Matching property: a log entry shows the same term on every node's card at all times, and a
+/// committed entry stays committed.
 #[test]
 fn an_entry_that_a_new_leader_writes_again_keeps_its_term() {
     for reads in ["memory", "majority", "lease"] {
@@ -192,7 +193,7 @@ fn an_entry_that_a_new_leader_writes_again_keeps_its_term() {
     }
 }
 
-/// Whether two proposers have sent a `prepare` with the same ballot.
+/// Returns whether two proposers send a `prepare` message with the same ballot during the run.
 fn shares_a_ballot(spec: RunSpec) -> bool {
     let (_, engine) = finish(spec);
     let trace = engine.trace();

@@ -1,11 +1,12 @@
-//! The scenes about silence: the seven causes that leave an observer with one history, and six worlds.
+//! Tests the `telemetry` and `six-worlds` scenes, in which different causes of a missing reply look identical
+//! to the observer.
 
 use lightcone::diagram::{ArrowKind, Index, Source, View, Window, space_time};
 
 use super::*;
 
-/// The worlds of the telemetry scene: the ground station, the satellite that falls silent, and their runs with
-/// each of the seven causes, the settings of latency being as the scene has them or with jitter and a tail.
+/// Helpers for the `telemetry` scene: the ids of its main nodes, and one run for each of the seven reasons
+/// why the satellite falls silent. Callers may override dials, for example to add jitter.
 mod worlds {
     use super::*;
     pub const GROUND: NodeId = NodeId(49);
@@ -20,7 +21,8 @@ mod worlds {
         (0..7).map(world).collect()
     }
 
-    /// The first event at which the ground hears from the silent satellite after 03:47:00.
+    /// Returns the first event at which the ground station hears from the silent satellite after 03:47:00 (30
+    /// s into the run).
     pub fn word(trace: &Trace) -> EventId {
         let from = |event| trace.message(event).is_some_and(|message| trace.sender(message) == SILENT);
         let mut events = trace.events().filter(|&event| trace.node(event) == GROUND && from(event));
@@ -36,13 +38,13 @@ fn six_causes_of_silence_leave_the_ground_with_one_and_the_same_history() {
     let ground: Vec<_> = runs.iter().map(|trace| history(trace, worlds::GROUND)).collect();
     assert!(ground[0].len() > 10_000, "{} bytes", ground[0].len());
     assert!(ground[..6].iter().all(|other| *other == ground[0]), "the six differ for the ground");
-    // The seventh is like the six until the first late answer, and unlike them afterwards.
+    // The seventh cause looks like the other six until the first late reply, and differs afterwards.
     let word = worlds::word(&runs[6]);
     let until_then = local_history(&runs[6], worlds::GROUND, Some(word));
     assert!(ground[0].starts_with(&until_then) && ground[6] != ground[0]);
     let before_again = local_history(&runs[0], worlds::GROUND, Some(worlds::word(&runs[0])));
     assert!(until_then.len() < before_again.len(), "the late answer comes while the others are silent");
-    // From outside they are seven, and the witness can tell three kinds of them apart.
+    // All seven traces differ globally, and the witness can distinguish three groups of causes.
     let hashes: BTreeSet<_> = runs.iter().map(Trace::hash).collect();
     assert_eq!(hashes.len(), 7);
     let silent: BTreeSet<_> = runs.iter().map(|trace| history(trace, worlds::SILENT)).collect();
@@ -102,7 +104,7 @@ fn with_the_observers_lanes_alone_seven_worlds_are_one_picture() {
     let causality = Causality::of(trace);
     let view = View {
         lanes: (0..7).map(|world| NodeId(3 * world)).collect(),
-        // Up to the timeouts: what comes then differs.
+        // Stop at the timeouts, because the worlds differ after them.
         window: Some(Window::new(0.0, 3_200_000_000.0)),
         ..View::new(900.0, 460.0)
     };
@@ -112,10 +114,11 @@ fn with_the_observers_lanes_alone_seven_worlds_are_one_picture() {
         space_time(&Source { faults: &engine.setup().faults, ..Source::new(trace, &index, &causality) }, view)
     };
     let shown = picture(&view);
-    // All that is drawn on a lane, by where it is along the lane and how far from it.
+    // Collects the dots and arrows of a lane, each with its position along the lane and its distance from it.
     let on = |lane: f64| {
         let near = |y: f64| (y - lane).abs() < shown.frame.gap / 2.0;
-        // Marks of one instant stand away from the other lanes: above the lane, or below the last one.
+        // Use the absolute distance: simultaneous marks are stacked above their lane, but below the last
+        // lane.
         let place = |x: f64, y: f64| ((x * 8.0).round() as i64, ((y - lane).abs() * 8.0).round() as i64);
         let dots = shown.dots.iter().filter(|dot| near(dot.at.y));
         let dots: Vec<_> = dots.map(|dot| (place(dot.at.x, dot.at.y), dot.mark)).collect();
@@ -128,7 +131,7 @@ fn with_the_observers_lanes_alone_seven_worlds_are_one_picture() {
     assert!(lanes[0].0.len() == 4 && lanes[0].1.len() == 1, "{:?}", lanes[0]);
     assert!(lanes.iter().all(|lane| *lane == lanes[0]), "{lanes:#?}");
     assert!(shown.bands.is_empty(), "what lies behind a hidden lane shows: {:?}", shown.bands);
-    // With the target of the first world its loss shows, and that of no other.
+    // Showing the first world's server reveals that world's lost message, and no other.
     let lifted = picture(&View { lanes: [0, 1, 2, 3, 6, 9, 12, 15, 18].map(NodeId).to_vec(), ..view });
     let lost = lifted.arrows.iter().filter(|arrow| arrow.kind == ArrowKind::Lost);
     assert_eq!(lost.map(|arrow| trace.sender(arrow.message)).collect::<Vec<_>>(), [NodeId(0)]);
