@@ -66,12 +66,12 @@ fn verdicts((spec, engine): &(RunSpec, Engine)) -> String {
 }
 
 #[test]
-fn the_map_has_its_groups_in_order() {
+fn scenes_are_sorted_by_topic() {
     assert!(scenes::ALL.is_sorted_by_key(|scene| scene.question), "a group's scenes stand together");
 }
 
 #[test]
-fn the_catalogue_names_only_what_exists() {
+fn catalogue_entries_are_unique_documented_and_have_valid_references() {
     for scene in scenes::ALL {
         let id = scene.id;
         assert!(
@@ -99,7 +99,7 @@ fn the_catalogue_names_only_what_exists() {
 }
 
 #[test]
-fn every_value_of_a_dial_makes_a_stage() {
+fn every_scene_builds_with_each_dial_limit_and_choice() {
     for scene in scenes::ALL {
         for dial in scene.dials {
             let choices = 0..dial.choices.len() as i64;
@@ -116,7 +116,7 @@ fn every_value_of_a_dial_makes_a_stage() {
 }
 
 #[test]
-fn golden_runs_are_as_they_were() {
+fn default_runs_match_their_golden_files() {
     for scene in scenes::ALL {
         let (_, engine) = finish(RunSpec::of(scene));
         let path = format!("{}/tests/golden/{}.txt", env!("CARGO_MANIFEST_DIR"), scene.id);
@@ -165,7 +165,7 @@ fn line(trace: &Trace, event: EventId) -> String {
 }
 
 #[test]
-fn every_complete_search_states_its_bounds() {
+fn every_exhaustive_search_states_its_bounds() {
     for search in scenes::CATALOGUE.iter().filter_map(|entry| entry.every_order) {
         assert!(!search.within.trim().is_empty(), "{}", search.scene);
     }

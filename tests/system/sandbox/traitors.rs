@@ -80,7 +80,7 @@ fn drawn(ended: &Engine, node: u16) -> [u64; 2] {
 }
 
 #[test]
-fn even_nodes_talk_with_the_first_face_and_odd_ones_with_the_second() {
+fn traitor_uses_its_first_instance_for_even_nodes_and_its_second_for_odd() {
     let ended = finish(&spec(GOSSIP));
     let ([first, second], traitor) = (drawn(&ended, 0), memory(&ended, 0));
     assert_ne!(first, second);
@@ -91,7 +91,7 @@ fn even_nodes_talk_with_the_first_face_and_odd_ones_with_the_second() {
 }
 
 #[test]
-fn plans_choose_the_traitor_and_its_faces_also_for_another_text() {
+fn planned_faults_select_the_traitor_and_its_instances_even_after_an_edit() {
     let other = Disruption::Traitor { nth: 0, node: NodeId(2) };
     // Messages leave at 10 ms and arrive at 110 ms.
     let plans =
@@ -111,21 +111,21 @@ fn plans_choose_the_traitor_and_its_faces_also_for_another_text() {
 }
 
 #[test]
-fn two_traitors_talk_face_to_face() {
+fn two_traitors_communicate_between_corresponding_instances() {
     let ended = finish(&spec(&GOSSIP.replace("traitors: 1", "traitors: N1, N2")));
     let state = memory(&ended, 1);
     assert_eq!([heard(&state, 2), heard(&state["second face"], 2)], drawn(&ended, 2).map(|it| [it]));
 }
 
 #[test]
-fn each_face_has_its_own_disk() {
+fn each_traitor_instance_has_its_own_disk() {
     let crash = Disruption::Crash { node: NodeId(0), sends: None, down: Some(Duration::millis(50)) };
     let state = memory(&finish(&planned(GOSSIP, &[(500, crash)])), 0);
     assert_eq!([&state["before"], &state["second face"]["before"]], drawn(&finish(&spec(GOSSIP)), 0));
 }
 
 #[test]
-fn only_the_second_face_lies_and_nothing_is_forged() {
+fn only_the_second_traitor_instance_lies_and_no_message_is_forged() {
     let (attempts, mut kinds) = (Attempts::new(&spec(&format!("{GOSSIP}{LIE}"))), BTreeSet::new());
     for nth in 0..80 {
         let ended = finish(&attempts.run(nth));
@@ -154,7 +154,7 @@ fn only_the_second_face_lies_and_nothing_is_forged() {
 }
 
 #[test]
-fn a_named_traitor_stays_and_checks_know_who_is_honest() {
+fn search_keeps_the_named_traitor_and_checks_see_who_is_honest() {
     let check =
         "fn always(nodes: &[Node], up: &[bool], honest: &[bool]) { assert!(up[2] && honest == EXPECTED); }";
     for (header, expected) in [("// traitors: N2", "[true, true, false, true]"), ("", "[true; 4]")] {
@@ -167,7 +167,7 @@ fn a_named_traitor_stays_and_checks_know_who_is_honest() {
 }
 
 #[test]
-fn the_story_names_the_faces_and_leads_through_both() {
+fn story_distinguishes_and_follows_both_traitor_instances() {
     let told = |run: &RunSpec| {
         let story = sandbox::story(&finish(run), None);
         story.sentences.into_iter().map(|it| it.text).collect::<Vec<_>>().join("\n")
@@ -203,7 +203,7 @@ fn the_story_names_the_faces_and_leads_through_both() {
 }
 
 #[test]
-fn a_bad_header_or_lie_is_told_with_the_way_out() {
+fn invalid_traitors_directive_or_lie_function_is_reported_with_help() {
     let warnings = |text: &str| sandbox::Review::of(&spec(text)).warnings;
     for value in ["0", "4", "N7", "N1, N1", "N0, N1, N2, N3", "99999999999999999999", "some"] {
         let text = GOSSIP.replace("traitors: 1", &format!("traitors: {value}"));
@@ -230,7 +230,7 @@ fn a_bad_header_or_lie_is_told_with_the_way_out() {
 }
 
 #[test]
-fn traitors_are_refused_beside_a_workload() {
+fn traitors_cannot_be_combined_with_a_workload() {
     let text = std::fs::read_to_string("tests/challenges/register/right.txt").expect("a program");
     let mistake = sandbox::check(&format!("// traitors: 1\n{text}")).expect_err("it has both");
     assert!(
@@ -240,7 +240,7 @@ fn traitors_are_refused_beside_a_workload() {
 }
 
 #[test]
-fn a_mend_keeps_the_traitor_and_its_lie() {
+fn learner_fix_cannot_change_the_traitor_or_the_lie_function() {
     let lesson = format!("{GOSSIP}{LIE}fn always(nodes: &[Node]) {{}}");
     assert!(keeps_checks(&lesson, &lesson.replace("\"speak\", 10", "\"speak\", 20")));
     for (old, new) in
@@ -251,7 +251,7 @@ fn a_mend_keeps_the_traitor_and_its_lie() {
 }
 
 #[test]
-fn the_download_compiles_and_the_command_finds_its_mistake() {
+fn downloaded_pbft_program_compiles_and_cli_search_finds_its_bug() {
     let (folder, download) = (folder("traitors"), sandbox::standalone(&pbft("wrong-trusts-primary")));
     std::fs::write(folder.join("pbft.rs"), &download).expect("it is written");
     rustc(&folder, "pbft.rs", &["--edition", "2024", "--emit", "metadata"]);

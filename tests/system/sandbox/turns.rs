@@ -79,7 +79,7 @@ fn with_last(engine: &Engine) -> (Turns, usize) {
 }
 
 #[test]
-fn lines_inputs_and_fields_are_those_that_the_program_prints() {
+fn debugger_lines_inputs_and_fields_match_the_programs_output() {
     for header in ["", "// traitors: 1\n"] {
         let text = [header, REPORTER].concat();
         let lines = || (1_u32..).zip(text.lines());
@@ -115,7 +115,7 @@ fn lines_inputs_and_fields_are_those_that_the_program_prints() {
 }
 
 #[test]
-fn a_last_change_is_the_latest_turn_of_that_face_with_an_old_value() {
+fn last_change_finds_the_latest_turn_that_modified_the_field() {
     let turns = Turns::of(&finish(&stormy(&["// traitors: 1\n", REPORTER].concat())));
     let mut latest = std::collections::BTreeMap::new();
     for (place, turn) in turns.all().iter().enumerate() {
@@ -133,7 +133,7 @@ fn a_last_change_is_the_latest_turn_of_that_face_with_an_old_value() {
 /// While this test runs, the judge also asserts that each handler call recorded for the debugger has the same
 /// outcome and steps as the ordinary call.
 #[test]
-fn the_turns_of_every_shipped_program_agree_with_its_trace() {
+fn debugger_agrees_with_the_trace_for_every_shipped_program() {
     let mut requests = 0;
     let challenge = ("cas".to_owned(), include_str!("../../challenges/cas/right.txt").to_owned());
     for (name, text) in SHIPPED.iter().cloned().chain([challenge]) {
@@ -193,7 +193,7 @@ fn a_crash_keeps_the_disk_and_the_failed_check_shows_all_nodes() {
 }
 
 #[test]
-fn a_write_that_a_crash_cuts_off_has_no_event_and_is_lost() {
+fn disk_write_interrupted_by_a_crash_is_lost_without_an_event() {
     let mut engine = spec(TOUR).start();
     engine.act(&Act::CrashAfter(NodeId(1), 1)).expect("it is up");
     (0..2).for_each(|_| assert!(engine.step().is_ok()));
@@ -205,7 +205,7 @@ fn a_write_that_a_crash_cuts_off_has_no_event_and_is_lost() {
 }
 
 #[test]
-fn a_panic_shows_the_lines_fields_and_prints_up_to_it() {
+fn debugger_shows_lines_fields_and_output_up_to_a_panic() {
     let engine = finish(&spec(&TOUR.replace("self.last = Some(from)", "self.last = Some(from - 1)")));
     let (turns, last) = with_last(&engine);
     assert_eq!(engine.halt().and_then(|(event, _)| turns.of_event(event)), Some(last));
@@ -216,7 +216,7 @@ fn a_panic_shows_the_lines_fields_and_prints_up_to_it() {
 }
 
 #[test]
-fn a_long_field_is_cut_so_that_its_change_shows() {
+fn long_field_is_truncated_around_its_change() {
     let text = TOUR
         .replace("if net.me == 0", "self.seen = (0..900).collect(); if net.me == 0")
         .replace("seen.insert(key)", "seen.remove(&890)");
@@ -232,7 +232,7 @@ fn a_long_field_is_cut_so_that_its_change_shows() {
 }
 
 #[test]
-fn a_broken_rule_and_an_unreadable_text_fail_without_lines_and_another_scene_has_no_turns() {
+fn debugger_handles_workload_violations_compile_errors_and_other_scenes() {
     for text in [include_str!("../../challenges/broadcast/wrong-keeps-to-itself.txt"), "fn"] {
         let engine = finish(&spec(text));
         let (turns, (event, failure)) = (Turns::of(&engine), sandbox::failure(&engine).expect("it fails"));

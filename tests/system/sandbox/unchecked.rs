@@ -52,7 +52,7 @@ fn a_check_inside_impl_node_is_called() {
 }
 
 #[test]
-fn a_check_or_handler_that_nothing_calls_is_refused_with_its_line() {
+fn uncalled_check_or_handler_is_rejected_with_its_line() {
     let renamed = |name: &str| text("", TRUE).replace("fn timer", &format!("fn {name}"));
     let without_timer = text("", "fn timer(node: &mut Node, name: &str, net: &mut Net) {}")
         .replace("fn timer(&mut self, name: &str, net: &mut Net) { self.count += 1; }", "");
@@ -80,7 +80,7 @@ fn a_check_or_handler_that_nothing_calls_is_refused_with_its_line() {
 }
 
 #[test]
-fn what_the_text_calls_is_never_refused() {
+fn functions_that_the_program_calls_are_not_rejected_as_unused() {
     let handler = "fn on_timer(&mut self, name: &str, net: &mut Net) {}";
     let sane = "fn always(&self) { assert!(self.count < 2); }";
     for text in [
@@ -126,7 +126,7 @@ fn other_dead_code_runs_with_a_warning() {
 }
 
 #[test]
-fn no_shipped_program_has_a_finding() {
+fn shipped_programs_have_assertions_and_no_warnings_or_failing_tests() {
     for (name, text) in SHIPPED.iter() {
         let review = Review::of(&spec(text));
         assert_eq!(
@@ -138,7 +138,7 @@ fn no_shipped_program_has_a_finding() {
 }
 
 #[test]
-fn the_page_gives_the_all_clear_only_for_what_was_checked() {
+fn page_reports_success_only_for_checks_that_ran() {
     let shown = |text: &str| {
         let mut model = Model::new(&sandbox::SCENE);
         model.run_program(text, true);
@@ -153,7 +153,7 @@ fn the_page_gives_the_all_clear_only_for_what_was_checked() {
 }
 
 #[test]
-fn each_command_says_that_a_text_has_no_assertion() {
+fn cli_commands_warn_if_the_program_has_no_assertion() {
     for args in [&["run"][..], &["search"], &["sweep", "--seeds", "0..2"]] {
         let (status, out, err) = command("no-assertion", args, &text("", ""));
         assert!(
@@ -169,7 +169,7 @@ fn each_command_says_that_a_text_has_no_assertion() {
 }
 
 #[test]
-fn each_command_fails_with_a_failing_test() {
+fn cli_commands_fail_if_the_program_has_a_failing_test() {
     let failing = text("", &[TRUE, FAILING_TEST].concat());
     for args in [&["run"][..], &["search"], &["sweep", "--seeds", "0..2"]] {
         let (status, _, err) = command("tested", args, &failing);

@@ -4,7 +4,7 @@
 use super::*;
 
 #[test]
-fn right_clocks_give_a_wrong_sum_and_markers_a_right_one_of_a_state_that_never_was() {
+fn clock_snapshot_miscounts_and_marker_snapshot_is_consistent_but_never_occurred() {
     let with = |markers| verdicts(&run("audit", None, &[("audit.writes-down", markers)]));
     assert_eq!([with(0), with(1)], ["-++", "++-"]);
 }

@@ -28,7 +28,7 @@ fn measured(board: &Board, runs: u64) -> Vec<Vec<Tally>> {
 /// The expected table shows which mitigation tolerates which failure. It comes from a separate timing model
 /// that does not use the simulator.
 #[test]
-fn only_tokens_at_reads_and_writes_bear_all_troubles() {
+fn only_fencing_both_reads_and_writes_tolerates_all_failures() {
     let expected = [
         // Columns: no mitigation, check the lease again, power off then hand over, hand over then power off,
         // fencing tokens on writes, fencing tokens on reads and writes.
@@ -77,7 +77,7 @@ fn counted(board: &Board) -> Count {
 /// Checks one example of each of the four PACELC classes in Abadi's paper. The response times follow from
 /// one-way latencies of 1 ms and 20 ms.
 #[test]
-fn each_of_the_four_stores_has_its_own_place() {
+fn each_store_falls_in_its_expected_pacelc_class() {
     let board = board::find("two-questions", "stores").expect("a board");
     let count = counted(board);
     let says = |row, column| matrix::measured(board, &count, row, column).figures[0].0.clone();
@@ -89,7 +89,7 @@ fn each_of_the_four_stores_has_its_own_place() {
 }
 
 #[test]
-fn each_store_of_the_ladder_breaks_what_it_can_break() {
+fn each_store_violates_exactly_the_expected_consistency_levels() {
     // Columns: linearizable, sequential, causal, read your writes. A client that reads the newer of two
     // replicas can see values go backwards, which violates every level except read your writes.
     let expected = ["xxxx", "xxx.", "xxx.", "xx..", "x...", "...."];
@@ -105,7 +105,7 @@ fn each_store_of_the_ladder_breaks_what_it_can_break() {
 /// Ben-Or tolerate any delay, and the oral messages algorithm tolerates one traitor among four if delays are
 /// bounded. Every combination outside these guarantees has runs that violate agreement.
 #[test]
-fn each_protocol_disagrees_outside_of_its_model_alone() {
+fn each_protocol_violates_agreement_only_outside_its_system_model() {
     // Columns: one crash; partial synchrony with a restart; asynchrony with one crash; one traitor.
     let expected = [".xxx", "...x", "...x", ".xx."];
     let board = board::find("models", "models").expect("a board");
@@ -116,7 +116,7 @@ fn each_protocol_disagrees_outside_of_its_model_alone() {
     }
 }
 #[test]
-fn only_fixed_rules_against_a_network_that_plays_never_end() {
+fn only_deterministic_consensus_under_an_adversarial_network_never_terminates() {
     let board = board::find("undecided", "ends").expect("a board");
     assert_eq!(held(board, 40), [[40, 40], [40, 40], [0, 40]]);
 }
@@ -124,7 +124,7 @@ fn only_fixed_rules_against_a_network_that_plays_never_end() {
 /// By the FLP result, no deterministic protocol always agrees and terminates under asynchrony with one crash.
 /// The table must show this even though sampled runs do not reveal it.
 #[test]
-fn no_sampled_tick_stands_where_theory_rules_it_out() {
+fn results_table_shows_no_guarantee_that_theory_rules_out() {
     let board = board::find("models", "models").expect("a board");
     let count = counted(board);
     let cell = |row, column| {

@@ -4,7 +4,7 @@
 use super::*;
 
 #[test]
-fn a_fixed_timeout_goes_on_suspecting_the_living_and_those_that_learn_stop() {
+fn fixed_timeout_keeps_suspecting_live_nodes_but_adaptive_detectors_stop() {
     let with = |dials: &[(&str, i64)]| verdicts(&run("timeouts", None, dials));
     let found: Vec<String> = (0..6).map(|detector| with(&[("timeouts.detector", detector)])).collect();
     // Detectors: fixed, mean × k, RFC 6298, p99, φ accrual, and φ accrual with exponential intervals. The
@@ -20,7 +20,7 @@ fn a_fixed_timeout_goes_on_suspecting_the_living_and_those_that_learn_stop() {
 }
 
 #[test]
-fn only_a_synthetic_transaction_tells_that_a_worker_is_stuck() {
+fn only_a_synthetic_transaction_detects_a_stuck_worker() {
     let with = |dials: &[(&str, i64)]| verdicts(&run("heartbeats", None, dials));
     let found: Vec<String> = (0..3).map(|probe| with(&[("heartbeats.probe", probe)])).collect();
     assert_eq!(found, ["++-++", "++-++", "+++++"]);
@@ -29,7 +29,7 @@ fn only_a_synthetic_transaction_tells_that_a_worker_is_stuck() {
 }
 
 #[test]
-fn a_remote_call_ends_in_four_ways_and_in_fewer_where_the_network_is_reliable() {
+fn remote_call_has_four_outcomes_and_fewer_on_a_reliable_network() {
     assert_eq!(verdicts(&run("local-and-remote", None, &[])), "++++++");
     let assume = [("reliable".to_owned(), true)].into();
     let held =
@@ -40,7 +40,7 @@ fn a_remote_call_ends_in_four_ways_and_in_fewer_where_the_network_is_reliable() 
 }
 
 #[test]
-fn a_naive_call_hangs_where_a_careful_one_returns_with_the_step_that_failed() {
+fn naive_call_hangs_while_careful_call_reports_the_failed_step() {
     let with = |trouble| run("calls", None, &[("calls.trouble", trouble)]);
     let found: Vec<String> = (0..7).map(|trouble| verdicts(&with(trouble))).collect();
     // Failures: none, cut before connecting, cut after connecting, crash, pause, cut during the reply,
@@ -66,7 +66,7 @@ fn a_naive_call_hangs_where_a_careful_one_returns_with_the_step_that_failed() {
 }
 
 #[test]
-fn each_remedy_keeps_what_it_promises_and_breaks_where_it_does_not() {
+fn each_deduplication_strategy_gives_exactly_its_expected_guarantees() {
     let with = |remedy, crash, window| {
         let dials = [("thruster.remedy", remedy), ("thruster.crash", crash), ("thruster.window", window)];
         verdicts(&run("thruster", None, &dials))
@@ -82,7 +82,7 @@ fn each_remedy_keeps_what_it_promises_and_breaks_where_it_does_not() {
 }
 
 #[test]
-fn at_most_once_loses_at_least_once_doubles_and_two_ways_lead_to_once() {
+fn delivery_policies_lose_duplicate_or_process_exactly_once_as_expected() {
     let all = |crash: i64| {
         let with = |policy| [("delivery.policy", policy), ("delivery.crash", crash)];
         (0..4).map(|policy| verdicts(&run("delivery", None, &with(policy)))).collect::<Vec<_>>()
@@ -98,7 +98,7 @@ fn at_most_once_loses_at_least_once_doubles_and_two_ways_lead_to_once() {
 }
 
 #[test]
-fn a_batch_pays_one_journey_and_a_compact_codec_few_bytes() {
+fn batching_saves_round_trips_and_the_compact_codec_saves_bytes() {
     let with = |asks, codec| verdicts(&run("batch", None, &[("batch.asks", asks), ("batch.codec", codec)]));
     let found: Vec<[String; 2]> = (0..3).map(|asks| [with(asks, 0), with(asks, 1)]).collect();
     // Requests are sent one by one, concurrently, or in one batch. Each pair is for JSON and for the compact
@@ -107,7 +107,7 @@ fn a_batch_pays_one_journey_and_a_compact_codec_few_bytes() {
 }
 
 #[test]
-fn growing_pauses_thin_the_columns_and_drawn_ones_take_them_apart() {
+fn backoff_reduces_retry_bursts_and_jitter_spreads_them_out() {
     let of = |pauses| verdicts(&run("herd", None, &[("herd.pauses", pauses)]));
     assert_eq!([of(0), of(1), of(2)], ["+--", "++-", "+++"]);
     // Over many seeds, six of the twelve retries only occasionally fall within 50 ms if the backoff is
@@ -122,7 +122,7 @@ fn growing_pauses_thin_the_columns_and_drawn_ones_take_them_apart() {
 }
 
 #[test]
-fn the_last_messenger_parts_the_generals_and_its_number_says_whom() {
+fn losing_the_last_message_makes_its_sender_attack_alone() {
     for acknowledgements in 0..=5_u32 {
         let dial = ("two-generals.acknowledgements", i64::from(acknowledgements));
         let (spec, mut engine) = {

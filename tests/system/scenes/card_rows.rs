@@ -33,7 +33,7 @@ fn row(engine: &Engine, id: &str, label: &str) -> String {
 }
 
 #[test]
-fn the_database_outlasts_a_crash_and_shows_repeats_and_gaps() {
+fn database_row_survives_a_crash_and_shows_duplicates_and_gaps() {
     for (policy, while_down, afterwards) in [
         ("at-least-once", "1 2 3", "1 2 3 3! 4"),
         ("at-most-once", "1 2", "1 2 _ 4"),
@@ -71,7 +71,7 @@ fn a_card_shows_a_version_as_soon_as_it_is_installed() {
 }
 
 #[test]
-fn a_ping_under_way_has_no_time_yet() {
+fn ping_in_flight_shows_no_duration() {
     let mut engine = spec("stopwatch", &[("stopwatch.jump", "-15000000")]).start();
     run_until(&mut engine, 10_006);
     assert_eq!(row(&engine, "G1", "ping took"), "");
@@ -80,7 +80,7 @@ fn a_ping_under_way_has_no_time_yet() {
 }
 
 #[test]
-fn what_a_station_knew_when_it_sent_stays_apart_from_what_it_learns_later() {
+fn card_separates_knowledge_at_send_time_from_current_knowledge() {
     let mut engine = spec("inquiry", &[]).start();
     run_until(&mut engine, 5_500);
     assert_eq!(["knows", "sent knowing"].map(|label| row(&engine, "G2", label)), ["wheel hot", "nothing"]);
@@ -89,7 +89,7 @@ fn what_a_station_knew_when_it_sent_stays_apart_from_what_it_learns_later() {
 }
 
 #[test]
-fn the_bytes_on_a_card_are_those_of_the_replies() {
+fn bytes_sent_row_equals_the_total_reply_size() {
     for codec in ["json", "compact"] {
         let (_, engine) = finish(spec("batch", &[("batch.codec", codec)]));
         let trace = engine.trace();
@@ -101,7 +101,7 @@ fn the_bytes_on_a_card_are_those_of_the_replies() {
 }
 
 #[test]
-fn one_order_has_one_slot() {
+fn customer_card_shows_one_slot_for_a_single_order() {
     let mut engine = spec("switches", &[("switches.orders", "1")]).start();
     assert_eq!(row(&engine, "Ann", "has"), "_");
     run_until(&mut engine, 5_000);

@@ -3,13 +3,13 @@
 use super::*;
 
 #[test]
-fn the_wall_clock_loses_later_writes_the_hybrid_clock_concurrent_ones_and_version_vectors_none() {
+fn wall_and_hybrid_clocks_lose_writes_but_version_vectors_do_not() {
     let of = |versions| verdicts(&run("last-write-wins", None, &[("last-write-wins.versions", versions)]));
     assert_eq!([of(0), of(1), of(2)], ["+--+++", "++-+++", "++++++"]);
 }
 
 #[test]
-fn skew_loses_a_write_as_soon_as_it_exceeds_the_time_that_the_news_took() {
+fn clock_skew_loses_a_write_once_it_exceeds_the_gap_between_writes() {
     let with = |skew| verdicts(&run("last-write-wins", None, &[("last-write-wins.skew", skew)]));
     // The writes are 1 ms apart: three hops of 300 µs plus 100 µs of processing. The second station wins a
     // tie.
@@ -20,7 +20,7 @@ fn skew_loses_a_write_as_soon_as_it_exceeds_the_time_that_the_news_took() {
 }
 
 #[test]
-fn drift_loses_a_write_once_rate_times_time_exceeds_the_millisecond_between_the_writes() {
+fn accumulated_drift_loses_a_write_once_it_exceeds_the_gap_between_writes() {
     for (ppm, limit_ms) in [(50, 20_000), (10, 100_000), (500, 2_000)] {
         let after = |millis: i64| {
             let dials = [
@@ -36,7 +36,7 @@ fn drift_loses_a_write_once_rate_times_time_exceeds_the_millisecond_between_the_
 }
 
 #[test]
-fn a_timekeeper_has_the_stamps_that_follow_from_the_arrows() {
+fn node_logical_clocks_match_the_causality_analysis() {
     for clock in ["lamport", "vector"] {
         let scene = scenes::find("logical-clocks").expect("a scene");
         let spec = RunSpec::of(scene).with_dials(&[("logical-clocks.clock", clock)]).expect("its dial");
@@ -55,7 +55,7 @@ fn a_timekeeper_has_the_stamps_that_follow_from_the_arrows() {
 }
 
 #[test]
-fn the_timestamps_are_the_famous_ones() {
+fn later_write_has_a_timestamp_two_milliseconds_earlier() {
     let (spec, engine) = run("last-write-wins", None, &[]);
     let trace = engine.trace();
     let stamp = |write: &str| {
@@ -69,14 +69,14 @@ fn the_timestamps_are_the_famous_ones() {
 }
 
 #[test]
-fn logical_clocks_are_right_through_partitions_and_a_crash_and_wall_clocks_are_not() {
+fn logical_clocks_respect_causality_under_faults_but_wall_clocks_do_not() {
     assert_eq!(verdicts(&run("clock-sync", None, &[])), "++-++");
     let forgetful = verdicts(&run("clock-sync", None, &[("clock-sync.clocks", 1)]));
     assert_eq!(forgetful, "---++", "a clock that lives in memory alone breaks its law by crashing");
 }
 
 #[test]
-fn wall_clocks_put_no_effect_before_its_cause_while_they_differ_by_less_than_the_way() {
+fn wall_clocks_respect_causality_while_skew_is_below_latency() {
     // Two clocks differ by up to twice the offset, plus up to 8 ms of drift after 80 s. The total is below
     // the latency of 18 ms.
     for seed in 0..10 {
@@ -86,7 +86,7 @@ fn wall_clocks_put_no_effect_before_its_cause_while_they_differ_by_less_than_the
 }
 
 #[test]
-fn a_receive_that_a_crash_tears_from_its_write_is_what_a_disk_cannot_save() {
+fn crash_between_receive_and_disk_write_can_violate_clock_order() {
     let satellite = NodeId(2);
     let (_, engine) = run("clock-sync", None, &[]);
     let trace = engine.trace();
@@ -112,7 +112,7 @@ fn a_receive_that_a_crash_tears_from_its_write_is_what_a_disk_cannot_save() {
 }
 
 #[test]
-fn who_hears_after_writing_has_passed_nothing_on() {
+fn report_received_after_the_summary_does_not_influence_it() {
     // G3 writes its summary one second after G1 sends its report, so a report that takes longer is not
     // included.
     let with = |millis: i64| verdicts(&run("inquiry", None, &[("inquiry.takes", millis * 1_000_000)]));

@@ -46,7 +46,7 @@ fn steps_to(rule: Rule, told: &[(NodeId, u64)], is_it: impl Fn(&Orders, &Moment)
 }
 
 #[test]
-fn each_rule_but_the_last_has_a_shortest_order_that_breaks_it() {
+fn unordered_and_fifo_delivery_have_short_counterexamples_but_causal_has_none() {
     // A broadcasts 1 and then 2, and 2 reaches C first. With unordered delivery, C delivers 2 at once, and 1
     // only when it arrives later.
     let twice = [(A, 1), (A, 2)];
@@ -68,7 +68,7 @@ fn each_rule_but_the_last_has_a_shortest_order_that_breaks_it() {
 }
 
 #[test]
-fn causes_first_breaks_in_no_order_of_three_messages_and_nothing_waits_for_ever() {
+fn causal_delivery_is_safe_and_live_in_all_interleavings_of_three_messages() {
     let mut states = 0;
     for first in [A, B, C] {
         for second in [A, B, C] {
@@ -124,7 +124,7 @@ fn causes_first_breaks_in_no_order_of_three_messages_and_nothing_waits_for_ever(
 }
 
 #[test]
-fn who_waits_for_causes_is_right_and_late() {
+fn causal_delivery_preserves_order_but_is_late_during_a_partition() {
     let with = |reads, trouble| {
         verdicts(&run(
             "answer-first",

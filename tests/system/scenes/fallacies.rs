@@ -24,7 +24,7 @@ fn without(broken: &[&str], care: i64) -> (RunSpec, Engine) {
 }
 
 #[test]
-fn each_of_the_eight_shows_in_its_own_name_and_changes_what_happens() {
+fn each_fallacy_is_recorded_in_the_trace_and_changes_the_run() {
     let (_, calm) = without(&[], 0);
     let calm = calm.trace();
     for id in EIGHT {
@@ -41,7 +41,7 @@ fn each_of_the_eight_shows_in_its_own_name_and_changes_what_happens() {
 }
 
 #[test]
-fn it_takes_two_of_them_to_break_the_careful_version() {
+fn careful_program_survives_any_single_fallacy_but_not_every_pair() {
     let is_broken = |broken: &[&str]| verdicts(&without(broken, 1)).starts_with('-');
     assert!(EIGHT.iter().all(|id| !is_broken(&[id])), "no single one does");
     let pairs = EIGHT.iter().flat_map(|a| EIGHT.iter().map(move |b| [*a, *b])).filter(|[a, b]| a < b);

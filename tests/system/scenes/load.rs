@@ -3,7 +3,7 @@
 use super::*;
 
 #[test]
-fn a_slow_node_brings_the_others_down_and_each_remedy_but_one_keeps_them_up() {
+fn slow_node_causes_a_cascade_that_every_mitigation_but_hedging_prevents() {
     let with = |remedy| verdicts(&run("cascade", None, &[("cascade.remedy", remedy)]));
     let found: Vec<String> = (0..7).map(with).collect();
     // Mitigations: none, circuit breaker, bulkhead, backpressure, load shedding, rate limit, hedged request.
@@ -13,7 +13,7 @@ fn a_slow_node_brings_the_others_down_and_each_remedy_but_one_keeps_them_up() {
 }
 
 #[test]
-fn a_circuit_is_constant_packets_waste_nothing_and_a_stream_loses_nothing() {
+fn circuits_have_constant_delay_packets_use_all_capacity_and_streams_lose_nothing() {
     let with = |sharing, sender, load| {
         let dials = [("circuit.sharing", sharing), ("circuit.sender", sender), ("circuit.load", load)];
         verdicts(&run("circuit", None, &dials))
@@ -27,7 +27,7 @@ fn a_circuit_is_constant_packets_waste_nothing_and_a_stream_loses_nothing() {
 }
 
 #[test]
-fn callers_find_a_service_that_moved_by_what_they_know_of_it() {
+fn finding_a_moved_service_depends_on_how_callers_address_it() {
     // The claims concern caller A after the first move, A after the second move, and callers B, C and E.
     assert_eq!(verdicts(&run("addresses", None, &[])), "+--++");
     for ttl in [500_000_000, 2_000_000_000, 60_000_000_000] {
@@ -42,7 +42,7 @@ fn callers_find_a_service_that_moved_by_what_they_know_of_it() {
 }
 
 #[test]
-fn a_number_changes_its_meaning_during_a_rollout_unless_it_says_what_it_means() {
+fn unversioned_value_is_misinterpreted_during_a_rollout() {
     let with = |custom, lag| {
         let dials = [("versions.custom", custom), ("administrator.lag", lag)];
         verdicts(&run("versions", None, &dials))
@@ -56,7 +56,7 @@ fn a_number_changes_its_meaning_during_a_rollout_unless_it_says_what_it_means() 
 }
 
 #[test]
-fn each_of_the_real_causes_shows_in_its_own_way() {
+fn each_real_incident_violates_the_expected_claims() {
     let with = |cause, obeys| {
         verdicts(&run("real-causes", None, &[("real-causes.cause", cause), ("real-causes.obeys", obeys)]))
     };
@@ -68,7 +68,7 @@ fn each_of_the_real_causes_shows_in_its_own_way() {
 }
 
 #[test]
-fn a_real_cause_is_the_dials_of_its_preset() {
+fn each_real_incident_applies_its_fault_preset_temporarily() {
     let causes = scenes::real_causes::CAUSE.dial.choices;
     assert_eq!((causes[0].id, causes.len()), ("none", 9), "eight causes");
     for id in causes[1..].iter().map(|choice| choice.id) {
@@ -101,7 +101,7 @@ fn a_real_cause_is_the_dials_of_its_preset() {
 }
 
 #[test]
-fn a_day_of_chaos_has_two_ways_through_it_with_two_points() {
+fn chaos_day_has_exactly_two_solutions_within_budget() {
     let mut ways = Vec::new();
     for (front, backends, rollout) in (0..24).map(|n| (n % 4, n / 4 % 2, n / 8)) {
         let dials =

@@ -88,7 +88,7 @@ fn talkative(scene: &'static Scene, delivers: bool) -> Arc<Setup> {
 }
 
 #[test]
-fn notes_change_no_run() {
+fn recording_notes_does_not_change_the_trace_hash() {
     for scene in scenes::ALL {
         let plain = finish(RunSpec::of(scene)).1;
         let mut engine = Engine::new(talkative(scene, false));
@@ -114,7 +114,7 @@ fn notes_change_no_run() {
 }
 
 #[test]
-fn notes_go_back_and_branch_with_the_run() {
+fn notes_match_a_fresh_run_after_rewinding_and_branching() {
     // In this scene a node crashes and restarts.
     let setup = talkative(scenes::find("thruster").expect("a scene"), false);
     let notes = |engine: &Engine| engine.trace().notes().map(|note| format!("{note:?}")).collect::<Vec<_>>();
@@ -144,7 +144,7 @@ fn notes_go_back_and_branch_with_the_run() {
 }
 
 #[test]
-fn what_a_node_does_about_a_message_later_is_tied_to_it() {
+fn deferred_event_is_linked_to_the_message_that_it_handles() {
     let mut engine = Engine::new(talkative(scenes::find("crossed-letters").expect("a scene"), true));
     while engine.step().is_ok() {}
     let trace = engine.trace();

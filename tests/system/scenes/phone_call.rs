@@ -47,7 +47,7 @@ fn stamps(admits: i64, (g1, g2): (i64, i64), waits: bool) -> (i64, i64, bool) {
 }
 
 #[test]
-fn orders_are_stamped_as_worked_out_by_hand() {
+fn command_timestamps_match_the_calculated_values() {
     const MS: i64 = 1_000_000;
     let cases = [
         (0, (0, 0), false, (0, 3 * MS, true)),
@@ -72,7 +72,7 @@ fn orders_are_stamped_as_worked_out_by_hand() {
 }
 
 #[test]
-fn a_call_that_no_clock_hears_takes_a_stamp_or_a_wait() {
+fn out_of_band_causality_needs_a_forwarded_timestamp_or_commit_wait() {
     let with = |stamps, reads_out| {
         verdicts(&run(
             "phone-call",

@@ -28,7 +28,7 @@ fn events<'a>(trace: &'a Trace, kind: EventKind, word: &'a str) -> impl Iterator
 }
 
 #[test]
-fn vectors_on_cards_are_ordered_as_the_observations_are() {
+fn vector_clocks_on_cards_agree_with_happened_before() {
     let mut engine = start("clock-sync", &[]);
     let mut observed: Vec<(EventId, Vec<u64>)> = Vec::new();
     while engine.step().is_ok() && engine.now().since_epoch() < Duration::secs(20) {
@@ -55,7 +55,7 @@ fn vectors_on_cards_are_ordered_as_the_observations_are() {
 }
 
 #[test]
-fn the_sorted_list_marks_the_note_that_stands_before_its_cause() {
+fn list_sorted_by_wall_time_marks_an_effect_before_its_cause() {
     let mut engine = start("clock-sync", &[]);
     let draco = NodeId(3);
     while !events(engine.trace(), EventKind::Local, "observes").any(|it| engine.trace().node(it) == draco) {
@@ -67,7 +67,7 @@ fn the_sorted_list_marks_the_note_that_stands_before_its_cause() {
 }
 
 #[test]
-fn a_lease_drains_from_its_grant_and_ends_first_at_its_holder() {
+fn lease_counts_down_from_the_grant_and_expires_first_at_its_holder() {
     let mut engine = start("ghost", &[("ghost.trouble", "none")]);
     let (lock, holder) = (NodeId(0), NodeId(1));
     while engine.now().since_epoch() < Duration::secs(3) && engine.next_at() < Some(TrueTime(3_000_000_000)) {
@@ -125,7 +125,7 @@ fn the_coordinators_tally_counts_the_votes_received() {
 }
 
 #[test]
-fn a_decision_reads_the_same_on_its_chip_and_at_both_of_its_events() {
+fn commit_decision_has_the_same_label_on_message_send_and_receive() {
     for (vote, word, shown) in [("yes", "go", "commit"), ("no", "stay", "abort")] {
         let mut engine = start("in-doubt", &[("in-doubt.crash", "never"), ("in-doubt.third", vote)]);
         while engine.step().is_ok() {}
@@ -141,7 +141,7 @@ fn a_decision_reads_the_same_on_its_chip_and_at_both_of_its_events() {
 }
 
 #[test]
-fn the_stocks_on_cards_and_the_payments_on_chips_add_up() {
+fn displayed_stocks_plus_payments_in_flight_stay_constant() {
     let mut engine = start("audit", &[("audit.writes-down", "when-a-marker-comes")]);
     let fuel = |text: &str| text.strip_suffix(" kg").map_or(0, |amount| amount.parse().expect("an amount"));
     let sum = |engine: &Engine, label| -> u32 {
@@ -173,7 +173,7 @@ fn the_deposed_leaders_log_strikes_out_the_write_that_was_never_confirmed() {
 /// Checks the Log Matching property: a log entry shows the same term on every node's card at all times, and a
 /// committed entry stays committed.
 #[test]
-fn an_entry_that_a_new_leader_writes_again_keeps_its_term() {
+fn entry_replicated_again_by_a_new_leader_keeps_its_term() {
     for reads in ["memory", "majority", "lease"] {
         let (mut engine, mut committed) = (start("deposed", &[("deposed.reads", reads)]), BTreeSet::new());
         while engine.step().is_ok() {
@@ -206,7 +206,7 @@ fn shares_a_ballot(spec: RunSpec) -> bool {
 }
 
 #[test]
-fn no_two_proposers_share_a_ballot_where_a_lesson_shows_paxos() {
+fn paxos_proposers_in_lessons_use_unique_ballots() {
     for step in crate::course::lesson("in-doubt").lesson.steps {
         assert!(!step.moment.is_some_and(|moment| shares_a_ballot(moment.run)), "{}", step.heading);
     }
@@ -232,7 +232,7 @@ fn no_two_proposers_share_a_ballot_where_a_lesson_shows_paxos() {
 }
 
 #[test]
-fn a_choice_is_still_found_by_its_title_with_an_id() {
+fn dial_choice_accepts_a_node_id_in_place_of_its_display_name() {
     let liar = |title| start("traitor", &[("traitor.liar", title)]).state_digest();
     assert_eq!(liar("L1"), liar("Vega"));
     assert_ne!(liar("L1"), liar("Lyra"));

@@ -32,7 +32,7 @@ mod worlds {
 }
 
 #[test]
-fn six_causes_of_silence_leave_the_ground_with_one_and_the_same_history() {
+fn six_causes_of_silence_are_indistinguishable_to_the_ground_station() {
     let runs = worlds::all(&[]);
     let history = |trace: &Trace, node| local_history(trace, node, None);
     let ground: Vec<_> = runs.iter().map(|trace| history(trace, worlds::GROUND)).collect();
@@ -54,14 +54,14 @@ fn six_causes_of_silence_leave_the_ground_with_one_and_the_same_history() {
 }
 
 #[test]
-fn with_jitter_too_the_ground_sees_no_difference_until_the_satellite_answers_again() {
+fn causes_of_silence_stay_indistinguishable_with_jitter_until_a_reply() {
     let runs = worlds::all(&[("latency.jitter", 5_000_000), ("latency.tail", 20_000)]);
     let until = |trace: &Trace| local_history(trace, worlds::GROUND, Some(worlds::word(trace)));
     assert!(runs[1..6].iter().all(|trace| until(trace) == until(&runs[0])));
 }
 
 #[test]
-fn in_the_silence_no_word_of_the_satellite_reaches_the_ground() {
+fn no_information_from_the_silent_satellite_reaches_the_ground() {
     for (cause, trace) in worlds::all(&[]).iter().enumerate().take(6) {
         let last = trace.previous(worlds::word(trace)).expect("the ground asked before");
         let past = Causality::of(trace);
@@ -72,7 +72,7 @@ fn in_the_silence_no_word_of_the_satellite_reaches_the_ground() {
 }
 
 #[test]
-fn the_claims_about_the_silence_tell_the_causes_apart() {
+fn each_cause_of_silence_gives_the_expected_verdicts() {
     let found: Vec<String> =
         (0..7).map(|cause| verdicts(&run("telemetry", None, &[("telemetry.cause", cause)]))).collect();
     let expected = ["+++++++", "++++-++", "+++++--", "++++---", "+++++--", "+++++++", "+++----"];
@@ -80,7 +80,7 @@ fn the_claims_about_the_silence_tell_the_causes_apart() {
 }
 
 #[test]
-fn six_worlds_look_alike_whatever_the_way_takes_and_six_truths_differ() {
+fn six_different_failures_look_alike_to_the_client_under_any_jitter() {
     for seed in 0..200 {
         let dials = [("latency.jitter", 40_000_000), ("latency.shape", 2)];
         let dials = dials.map(|(name, value)| (name.to_owned(), value)).into();
@@ -98,7 +98,7 @@ fn six_worlds_look_alike_whatever_the_way_takes_and_six_truths_differ() {
 }
 
 #[test]
-fn with_the_observers_lanes_alone_seven_worlds_are_one_picture() {
+fn observer_lanes_are_drawn_identically_for_all_seven_failures() {
     let (_, engine) = run("six-worlds", None, &[]);
     let trace = engine.trace();
     let causality = Causality::of(trace);
