@@ -1,4 +1,5 @@
-//! The screen and the subject follow the model, and the model does not grow with new screens.
+//! Tests that `Screen` and `Subject` reflect the state of `Model`, and that new screens add no methods to
+//! `Model`.
 
 use lightcone::app::route::Form;
 use lightcone::app::shell::{Screen, Section};
@@ -10,7 +11,7 @@ use lightcone::sim::Trace;
 
 use crate::source::{code_of, files};
 
-/// Lower it when methods go, and never raise it.
+/// Maximum number of methods on `Model`. Lower it when methods are removed, and never raise it.
 const MAX_MODEL_METHODS: usize = 289;
 
 fn guided() -> Model {
@@ -89,7 +90,8 @@ fn only_the_methods_of_the_model_are_counted() {
     assert_eq!(model_methods(source), 2);
 }
 
-/// Counts the functions in a formatted file's `impl` blocks of `Model`, those of traits too.
+/// Counts the functions in the `impl` blocks for `Model`, including trait implementations. `source` must be
+/// formatted by rustfmt.
 fn model_methods(source: &str) -> usize {
     let (mut is_inside, mut count) = (false, 0);
     for line in code_of(source).lines() {

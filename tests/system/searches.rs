@@ -1,4 +1,5 @@
-//! Searches in lessons without a browser: what a step offers, how its counterexample is shown, and the linter's check.
+//! Tests counterexample searches in lessons without a browser: the searches that a step offers, how a
+//! counterexample is shown, and the linter's check of search tasks.
 
 use lightcone::app::subject::Subject;
 use lightcone::app::{LessonMsg, Link, Model, Msg, lesson_file, screen};
@@ -8,7 +9,7 @@ use lightcone::scenes::{self, Claim, RunSpec};
 
 use crate::guided::watch;
 
-/// A search task whose own picture hides most of the run.
+/// A lesson with one search task, whose view settings hide most of the run.
 const TASK: &str = "# Votes\n\nscene: antarctica\n\n## Elect two leaders {#two}\n\nSearch.\n\n```run\n\
     set: antarctica.satellites = 3\nuntil: 1 s\nwindow: 0.9 s to 1 s\nlanes: S2\nonly: conversation\nwithout: leads\n\
     search: any\nsearches: antarctica.votes\ncontrols: antarctica.votes\n\
@@ -22,7 +23,8 @@ fn begun(text: &str) -> Model {
     model
 }
 
-/// What a worker makes of a link.
+/// Searches the run in `link` as a web worker would. Returns the counterexample and the claim that it
+/// violates.
 fn search(link: &str) -> (RunSpec, &'static Claim) {
     let run = Link::parse(link).expect("a link").spec;
     let mut search = searcher::start(&run).expect("settings that fit").expect("a search");
@@ -104,7 +106,7 @@ fn a_link_to_a_counterexample_is_told_sentence_by_sentence() {
         model.update(Msg::Guide(LessonMsg::Sentence(nth)));
         let caption = screen::caption(&model);
         assert_eq!((screen::sentences_told(&model), caption.is_failure), (nth + 1, nth + 1 == count));
-        // Each winner that a sentence names has won in the run on screen.
+        // Every election win narrated so far has already happened in the displayed run.
         told.push(caption.text);
         let wins = model.trace().events().filter(|&event| model.trace().label(event).starts_with("leads"));
         assert_eq!(

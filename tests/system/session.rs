@@ -1,6 +1,7 @@
-//! The session as a learner uses it, without a browser: stepping, acting, branching, links, and being kept.
+//! Tests a session as a learner uses it, without a browser: stepping, intervening, branching, sharing links
+//! and saving.
 //!
-//! Each test sends messages and looks at what the screen would say.
+//! Each test sends messages to the model and checks what the screen would show.
 
 mod comparing;
 mod exercise_links;
@@ -28,7 +29,7 @@ fn steps(model: &mut Model, n: usize) {
     (0..n).for_each(|_| model.update(Msg::Step));
 }
 
-/// Takes ticks until the model stands still.
+/// Sends ticks to the model until it stops playing or computing.
 fn settle(model: &mut Model) {
     for _ in 0..100_000 {
         if !model.is_moving() {
@@ -43,7 +44,7 @@ fn hash(model: &Model) -> String {
     model.trace().hash().to_string()
 }
 
-/// The session at the moment when both letters are on their way.
+/// Returns a session of the `crossed-letters` scene at the point where both letters are in flight.
 fn crossing() -> Model {
     let mut model = letters();
     steps(&mut model, 2);
@@ -117,7 +118,7 @@ fn acting_after_going_back_branches_and_both_branches_stay() {
     assert_eq!((rows.len(), rows[1].is_current, rows[1].depth), (2, true, 1), "{rows:?}");
     model.update(Msg::Branch(rows[0].branch, rows[0].furthest));
     assert_eq!(hash(&model), dropped);
-    // Redoing what the other branch did follows it and makes no third.
+    // Repeating the other branch's act switches to that branch instead of creating a third.
     model.update(Msg::StepBack);
     model.update(Msg::Act(Act::Drop(names[1])));
     assert_eq!(screen::branches(&model).len(), 2);
@@ -138,7 +139,7 @@ fn a_branch_that_is_taken_up_is_the_one_that_was_left() {
     steps(&mut model, 1);
     let rows = screen::branches(&model);
     assert_eq!(rows.len(), 3, "{rows:?}");
-    // Each by way of each other, and each as whoever opens a link to it computes it.
+    // Switch from every branch to every branch, and compare the result with a model opened from its link.
     for (from, to) in (0..9).map(|n| (n / 3, n % 3)) {
         model.update(Msg::Branch(rows[from].branch, rows[from].furthest));
         settle(&mut model);
@@ -296,7 +297,7 @@ fn what_is_let_happen_is_one_step_back_and_forth() {
     model.update(Msg::Choose(Choice::Message(rest)));
     model.update(Msg::StepBack);
     assert_eq!((model.position(), hash(&model)), after);
-    // What is not there any more cannot be let happen, and nothing else happens for it.
+    // Delivering a message that is no longer in flight is rejected and changes nothing.
     model.update(Msg::DeliverNow(late.name));
     assert_eq!((model.position(), hash(&model)), after);
     assert!(model.status.starts_with("That cannot be done"), "{}", model.status);
@@ -316,7 +317,7 @@ fn the_inspector_tells_a_node_only_what_it_can_know() {
     assert!(says.starts_with("Hidden: Alice"), "{says}");
     assert!(!model.status.contains("Bob"), "{}", model.status);
     assert!(screen::tip(&model, theirs).is_none());
-    // Her own letter: that it was sent and not what becomes of it.
+    // Alice sees that her own letter was sent, but not what happens to it afterwards.
     let first = model.trace().events().find(|&e| model.trace().node(e) == ALICE).expect("her letter");
     model.update(Msg::Select(Selection::Event(first)));
     let Inspector::Event(event) = screen::inspector(&model) else { panic!("her own event is hidden") };
@@ -338,7 +339,8 @@ fn a_turn_that_a_node_does_not_notice_is_not_told_in_its_view() {
     assert_eq!((rows.rows.len(), rows.all), (0, 0));
 }
 
-/// The loop of frames takes as many ticks as fit into a frame only while they have something to do.
+/// The frame loop fills a frame with ticks only while the model reports background work, so recomputing a run
+/// must report it.
 #[test]
 fn a_long_run_that_is_made_again_asks_for_more_ticks_a_frame() {
     let mut model = Model::new(scenes::find("telemetry").expect("a scene"));

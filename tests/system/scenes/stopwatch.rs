@@ -1,4 +1,5 @@
-//! What a station says that an answer took, by either of its clocks and whatever is done to them meanwhile.
+//! Tests the round-trip times that a station measures with its wall clock and its monotonic clock, while the
+//! clocks drift or are set.
 
 use std::sync::Arc;
 
@@ -11,10 +12,11 @@ use super::*;
 
 const G1: NodeId = NodeId(0);
 const R2: NodeId = NodeId(2);
-/// The values of the dials that name a clock.
+/// The dial values that select the wall clock and the monotonic clock.
 const CLOCKS: [i64; 2] = [0, 1];
 
-/// The scene with its nodes and programs, and with a script and ways of its own.
+/// Runs the `stopwatch` scene to its end with a custom script and the one-way latency `way`. Sets `dial` to
+/// `clock`, and gives every node the clock parameters `spec`.
 fn engine(dial: &str, clock: i64, spec: ClockSpec, script: &Script, way: Duration) -> Engine {
     let settings = Settings { dials: [(format!("stopwatch.{dial}"), clock)].into(), ..Settings::default() };
     let spec_of = RunSpec::new("stopwatch", None, settings, Tape::default()).expect("a dial of the scene");
@@ -27,8 +29,10 @@ fn engine(dial: &str, clock: i64, spec: ClockSpec, script: &Script, way: Duratio
     engine
 }
 
-/// What an answer took in nanoseconds, by each clock, where a ping to a relay so many microseconds away is sent at so many
-/// microseconds, and the clock is set by so many seconds right behind that.
+/// Returns a ping's round-trip time in nanoseconds, as measured by the wall clock and by the monotonic clock.
+///
+/// The send time `at` and the one-way latency `way` are in microseconds. Just after the send, the wall clock
+/// jumps by `set_by` seconds.
 fn took(spec: ClockSpec, (at, way): (u64, u64), set_by: i64) -> [i64; 2] {
     let mut script = Script::default();
     script.order(Duration::micros(at), G1, PING, R2.0.into());
@@ -60,7 +64,7 @@ fn an_answer_takes_what_the_clock_says() {
 
 #[test]
 fn a_clock_that_is_set_moves_the_moment_of_giving_up() {
-    // Nobody is there to answer: the way is longer than the run.
+    // No reply arrives, because the latency is longer than the run.
     let after = |set_by: i64| {
         let mut script = Script::default();
         script.order(Duration::millis(500), G1, PULL, 1);
@@ -107,7 +111,7 @@ fn what_is_claimed_of_it_goes_by_the_clocks_that_were_chosen() {
     for (midnight, found) in [(1, "+++-+-"), (2, "++++++"), (3, "+++++-")] {
         assert_eq!(with(&[("stopwatch.midnight", midnight)]), found, "midnight {midnight}");
         let all = [&monotonic[..], &[("stopwatch.midnight", midnight)]].concat();
-        // Only a leap second can be taken in without harm.
+        // The last claim, that a leap second does no harm, can hold only if a leap second is due.
         let by_monotonic = if midnight == 2 { "++++++" } else { "+++++-" };
         assert_eq!(with(&all), by_monotonic, "midnight {midnight}, by the monotonic clock");
     }

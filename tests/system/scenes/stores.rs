@@ -1,8 +1,8 @@
-//! The short runs of the stores, against what the literature says of each design.
+//! Checks short runs of the replicated stores against the published properties of each design.
 
 use super::*;
 
-/// Whether a claim is broken at the end of a run.
+/// Runs `spec` to its end and returns whether the claim with the given id is violated.
 fn is_broken(spec: &RunSpec, claim: &str) -> bool {
     let mut engine = spec.start();
     while engine.step().is_ok() {}
@@ -14,7 +14,8 @@ fn spec(scene: &str, dials: &[(&str, &str)]) -> RunSpec {
     RunSpec::of(scenes::find(scene).expect("a scene")).with_dials(dials).expect("its dials")
 }
 
-/// Gilbert and Lynch's run: a write on one side of a partition, then a read on the other.
+/// Uses the run from Gilbert and Lynch's CAP proof: a write on one side of a partition, then a read on the
+/// other.
 #[test]
 fn in_a_partition_each_store_is_either_stale_or_silent() {
     for store in ["nearest", "majority", "leader", "own-reads"] {

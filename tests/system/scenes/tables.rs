@@ -1,4 +1,5 @@
-//! The deprecated tables of extras are gathered from the catalogue, complete and in their released order.
+//! Tests that the deprecated `ALL` tables of boards, searches and captions, which are derived from the scene
+//! catalogue, are complete and keep their released order.
 
 #![expect(deprecated, reason = "the tables are what is tested")]
 

@@ -1,4 +1,5 @@
-//! Two runs beside one another: where they go apart, in lockstep wherever the present one goes.
+//! Tests the side-by-side comparison of two runs: where they diverge, and that the compared run moves in
+//! lockstep with the current one.
 
 use std::collections::BTreeMap;
 
@@ -26,7 +27,8 @@ fn other(model: &Model) -> &ComparedRun {
     model.others().first().expect("two runs are compared")
 }
 
-/// The first scene, whose second branch loses the first letter after two turns, beside the first branch.
+/// Returns a session that compares two branches of the `crossed-letters` scene. The current branch drops the
+/// first letter after two turns.
 fn letter_lost() -> Model {
     let mut model = letters();
     steps(&mut model, 8);
@@ -39,7 +41,7 @@ fn letter_lost() -> Model {
     model
 }
 
-/// How often each act happened, told without a look at any cause.
+/// Counts the events of a trace, grouped by node and by kind and label. Causality is ignored.
 fn acts(trace: &Trace) -> BTreeMap<(String, String), usize> {
     let mut counts = BTreeMap::new();
     for event in trace.events() {
@@ -182,7 +184,7 @@ fn a_node_that_saw_the_same_cannot_tell_the_runs_apart() {
     });
     let (sender, receiver) = lost.expect("a letter was dropped");
     assert!([ALICE, BOB].contains(&sender));
-    // What a node saw, told without a look at any cause.
+    // Lists the kind and label of each of a node's events, ignoring causality.
     let saw = |trace: &Trace, node: NodeId| -> Vec<String> {
         let own = trace.events().filter(|event| trace.node(*event) == node);
         own.map(|event| format!("{:?} {}", trace.kind(event), trace.label(event))).collect()

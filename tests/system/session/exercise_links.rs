@@ -1,4 +1,4 @@
-//! Links that hold the text of an exercise.
+//! Tests links that contain the source code of an exercise solution.
 
 use lightcone::app::judged::{link, read_link};
 

@@ -1,4 +1,5 @@
-//! What outlives the page: links to an exact state, stored sessions, scenes that were left.
+//! Tests persistent state: links to an exact state, saved sessions, and the state of previously visited
+//! scenes.
 
 use super::*;
 
@@ -16,7 +17,8 @@ fn a_link_opens_the_exact_state_and_survives_the_way() {
     assert_eq!((hash(&opened), opened.position()), (hash(&model), model.position()));
     assert_eq!(opened.view, model.view);
     assert!(opened.notices.is_empty(), "{:?}", opened.notices);
-    // The scene has changed since: the run is shown as it is now, and that is said.
+    // A different hash means that the scene has changed since the link was made. The current version of the
+    // run is shown with a notice.
     let old =
         Model::open(Link { hash: "12345678".to_owned(), ..Link::parse(&share.fragment).expect("a link") });
     assert_eq!(hash(&old), hash(&model));

@@ -1,4 +1,5 @@
-//! Lanes dragged, joined, hidden; the table that follows them; stamps led back to their events; beliefs and truth.
+//! Tests dragging, grouping and hiding lanes, and their effect on the event table. Also tests the inspector's
+//! timestamp origins and its comparison of a node's beliefs with the facts.
 
 use std::collections::BTreeSet;
 
@@ -109,7 +110,8 @@ fn the_table_lists_what_the_lanes_show() {
     assert_eq!(listed, own, "nothing of that lane is known, and whoever looks has a lane");
 }
 
-/// Every entry of a vector leads to the event whose count it is, and every cause named is in the past.
+/// In the inspector, each vector clock entry links to the event that has that count, and every linked cause
+/// is in the selected event's causal past.
 #[test]
 fn each_entry_of_a_stamp_leads_back_to_the_event_that_raised_it() {
     let mut model = telemetry();
@@ -192,7 +194,7 @@ fn an_arrival_is_believed_exactly_when_a_path_of_messages_told_of_it() {
             let sends =
                 trace.events().rev().filter(|&e| trace.node(e) == node && trace.kind(e) == EventKind::Send);
             for (belief, sent) in told.zip(sends) {
-                // Without clocks: what the node's events have heard of, back along lanes and messages.
+                // Compute the node's causal past without clocks, by walking back along lanes and messages.
                 let mut heard: BTreeSet<EventId> = BTreeSet::new();
                 let mut open: Vec<EventId> = trace.events().filter(|&e| trace.node(e) == node).collect();
                 while let Some(event) = open.pop() {

@@ -1,4 +1,5 @@
-//! A log in place of a run: it is looked at like a run, nothing can be done to it, and the session comes back.
+//! Tests a session that shows an imported log. The log can be inspected like a run but not modified, and
+//! closing it restores the session.
 
 use lightcone::analysis::{Causality, Comparison};
 use lightcone::app::screen::{self, Inspector};
@@ -13,7 +14,8 @@ use lightcone::sim::Act;
 
 use super::settle;
 
-/// Two executions: a letter and its answer, and one with an error and junk.
+/// A ShiViz log with two executions: a valid request and reply, and one with a clock error and an unparsable
+/// line.
 const LOG: &str = "--- good ---\na {\"a\":1}\nasks\nb {\"b\":1, \"a\":1}\nanswers\na {\"a\":2, \"b\":1}\nhears\n\
     --- bad ---\nnonsense\nc {\"c\":1}\nbegins\nc {\"c\":1}\ngoes on\nd {\"d\":1}\nelsewhere\n";
 
@@ -43,7 +45,7 @@ fn a_log_is_looked_at_like_a_run() {
     assert!(model.status.contains("2 in its past"), "{}", model.status);
     let Inspector::Event(event) = screen::inspector(&model) else { panic!("an event is selected") };
     assert_eq!(event.name, "a · 2");
-    // It states no times, and none are made up.
+    // The log has no times, so no physical clock readings are shown.
     let clocks: Vec<String> = screen::header(&model).clocks.options.into_iter().map(|(id, _)| id).collect();
     assert_eq!((event.readings, event.stamps.len()), (vec![], clocks.len()));
     let is_offered = |id: &str| clocks.iter().any(|clock| clock == id);
@@ -60,7 +62,7 @@ fn a_log_is_looked_at_like_a_run() {
     model.update(Msg::Look(ViewMsg::CutAt(EventId(1))));
     assert!(screen::cut(&model).is_some_and(|cut| cut.is_consistent));
     assert_eq!(screen::events(&model, 0, 10).all, 3);
-    // The scene has its own time of day; the log counts from its start.
+    // The scene starts at a time of day, but the log's times count from zero.
     assert_eq!(screen::reading(&model, 0), "0.000000 s");
 }
 
@@ -82,7 +84,7 @@ fn errors_are_listed_with_their_lines_and_lead_to_their_events() {
     assert_eq!(log.unread[0].0, "line 9");
     model.update(Msg::GoTo(event));
     assert_eq!(model.view.selection, Selection::Event(event));
-    // Back to the first, and to a place that is not there.
+    // Select the first execution, then an index that does not exist.
     model.update(Msg::Execution(0));
     model.update(Msg::Execution(7));
     assert_eq!((model.trace().len(), log_view(&model).map(|log| log.chosen)), (3, Some(0)));
@@ -106,7 +108,7 @@ fn what_is_exported_of_a_log_is_read_as_the_same_log() {
         (log.errors[0].line, log.error_count)
     );
     assert_eq!(again.remarks.unread.count as usize, log.unread_count);
-    // What has no name of its own is called as its file is.
+    // An unnamed execution takes the name of its file.
     model.open_log(file("x {\"x\":1}\nalone\n"));
     let read = import(export::json(&model).as_bytes(), &Options::default()).expect("our own");
     assert_eq!(read.executions[0].name, "two.log");
@@ -158,7 +160,7 @@ fn the_session_below_is_kept_and_comes_back() {
         (saved.clone(), link.clone()),
         "what is kept is the session"
     );
-    // A log over a log lies over the same session.
+    // Opening a second log replaces the first and keeps the same underlying session.
     model.open_log(file("x {\"x\":1}\nalone\n"));
     assert_eq!(model.trace().names(), ["x".to_owned()]);
     model.update(Msg::CloseLog);
@@ -215,7 +217,7 @@ fn a_drawn_shape_is_searched_like_words() {
     model.update(Msg::Find(Find::Next));
     assert_eq!(model.view.selection, Selection::Event(EventId(0)));
     assert!(model.status.starts_with("Match 1 of 1. The shape: a · 1, b · 1, a · 2. "), "{}", model.status);
-    // Another execution has other matches, and words take the shape's place.
+    // Switching executions updates the matches, and a text query replaces the drawn pattern.
     model.update(Msg::Execution(1));
     assert_eq!(found(&model).says, "No event matches.");
     model.update(Msg::Find(Find::Text("label:begins".to_owned())));
@@ -224,7 +226,8 @@ fn a_drawn_shape_is_searched_like_words() {
     assert!(found(&model).problem.is_some_and(|why| why.contains("16")), "{}", model.status);
 }
 
-/// Two executions of one protocol: in the second, b answers something else and c is never told.
+/// A log with two executions of one protocol. In the second, host `b` gives a different reply and host `c` is
+/// never notified.
 const TWICE: &str = "--- good ---\na {\"a\":1}\nasks\nb {\"b\":1, \"a\":1}\nanswers yes\na {\"a\":2, \"b\":1}\nhears\n\
     c {\"c\":1, \"a\":2, \"b\":1}\nis told\n\
     --- bad ---\na {\"a\":1}\nasks\nb {\"b\":1, \"a\":1}\nanswers no\na {\"a\":2, \"b\":1}\nhears\n";
@@ -237,14 +240,15 @@ fn two_executions_of_a_log_are_compared_as_two_runs_are() {
     model.update(Msg::Compare(Comparing::With(CompareTarget::Execution(1))));
     let view = screen::comparison(&model, 0).expect("they stand side by side");
     assert_eq!((view.name.as_str(), model.status.as_str()), ("bad", view.says.as_str()));
-    // Only here: b's yes and what c was told. Only there: b's no. The hearing is in both, with another past.
+    // Only the first execution has b's "answers yes" and c's event. Only the second has b's "answers no". The
+    // "hears" event is in both, with different causal pasts.
     assert_eq!(view.counts, [2, 1, 1], "{}", view.says);
     assert_eq!(view.first, [Some(EventId(1)), Some(EventId(1))]);
     assert!(view.says.starts_with("Equal at first; then here b · 1"), "{}", view.says);
     assert_eq!(model.others()[0].trace().len(), 3);
     model.update(Msg::Compare(Comparing::Select(0, EventId(1))));
     assert!(model.status.ends_with("only in bad."), "{}", model.status);
-    // What b and c saw differs; a heard the same in both.
+    // The events of b and c differ between the executions, but those of a are identical.
     model.update(Msg::ViewAs(ViewAs::Node(NodeId(0), Sight::Saw)));
     assert!(screen::comparison(&model, 0).expect("still").says.contains("cannot tell this run from bad"));
     model.update(Msg::ViewAs(ViewAs::Outside));
@@ -262,7 +266,8 @@ fn two_executions_of_a_log_are_compared_as_two_runs_are() {
         model.update(Msg::Compare(Comparing::With(against)));
         assert!(model.status.contains(why), "{}", model.status);
     }
-    // The other execution beside it is the whole of it, after either is chosen.
+    // Switching executions ends the comparison. Comparing in the other direction also uses the whole of the
+    // other execution.
     model.update(Msg::Execution(1));
     assert!(model.others().is_empty() && model.trace().len() == 3);
     model.update(Msg::Compare(Comparing::With(CompareTarget::Execution(0))));
@@ -274,7 +279,8 @@ fn two_executions_of_a_log_are_compared_as_two_runs_are() {
 
 #[test]
 fn long_executions_are_compared_in_slices_and_the_page_says_so() {
-    // Two hosts of ten thousand events each; in the second execution b sleeps once, in the middle.
+    // Each execution has two hosts with 10,000 events each. If `asleep` is given, that event of b is "sleeps"
+    // instead of "works".
     let long = |name: &str, asleep: Option<u32>| {
         let line = |nth: u32| {
             let what = if asleep == Some(nth) { "sleeps" } else { "works" };
@@ -312,7 +318,7 @@ fn long_executions_are_compared_in_slices_and_the_page_says_so() {
     assert_eq!((model.trace().label(here), other.label(there)), ("works".to_owned(), "sleeps".to_owned()));
     assert_eq!(model.others()[0].causality().ordered_pairs(), Causality::of(other).ordered_pairs());
     assert_eq!(model.others()[0].stamp("lamport", EventId(19_999)), "10000");
-    // What is done meanwhile is said, and not taken back when they are compared.
+    // A status message set during the comparison is not overwritten when the comparison finishes.
     model.update(Msg::Compare(Comparing::With(CompareTarget::Execution(2))));
     assert!(model.status.starts_with("Comparing this run with two, three."), "{}", model.status);
     tick(&mut model);
@@ -321,7 +327,7 @@ fn long_executions_are_compared_in_slices_and_the_page_says_so() {
     settle(&mut model);
     assert_eq!(model.status, selected);
     assert_eq!(screen::comparison(&model, 1).map(|view| view.counts), Some([1, 1, 4_000]));
-    // What stood beside it is there to be shown, and what was shown can stand beside that.
+    // The displayed and compared executions can swap roles.
     model.update(Msg::Execution(1));
     assert_eq!((model.trace().label(there), model.others().len()), ("sleeps".to_owned(), 0));
     model.update(Msg::Compare(Comparing::With(CompareTarget::Execution(0))));

@@ -1,4 +1,5 @@
-//! Arranging lanes and axis, cutting, searching: kept in the link and in the session, and taken back.
+//! Tests view options (lanes, axis and cuts) and the event search. View changes are stored in links and saved
+//! sessions, and can be undone.
 
 use lightcone::analysis::{Frontier, Relation};
 use lightcone::app::{
@@ -20,7 +21,7 @@ fn look(model: &mut Model, change: ViewMsg) {
     model.update(Msg::Look(change));
 }
 
-/// A view with everything changed.
+/// Returns a model whose layout options, cut, overlays and selection all differ from the defaults.
 fn arranged() -> Model {
     let mut model = model();
     look(&mut model, ViewMsg::FoldIdle(true));
@@ -88,7 +89,7 @@ fn a_second_event_is_before_after_or_concurrent_with_its_proof() {
     let mut model = model();
     let (trace, causality) = (model.trace(), model.causality());
     let pairs = trace.events().flat_map(|one| trace.events().map(move |other| (one, other)));
-    // One pair of each kind, with what the graph of causes says by itself.
+    // Find one pair of events for each relation, directly from the causality analysis.
     let expected: Vec<_> = [Relation::Before, Relation::After, Relation::Concurrent]
         .map(|relation| {
             let is_it = |pair: &(EventId, EventId)| causality.relation(pair.0, pair.1) == relation;

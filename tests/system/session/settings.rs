@@ -1,4 +1,5 @@
-//! Assumptions and dials in a session: before the start, later, by agencies, and out of range.
+//! Tests changing assumptions and dials in a session: before and during a run, with several agencies
+//! (administrators), and with invalid values.
 
 use lightcone::sim::Settings;
 
@@ -23,7 +24,7 @@ fn a_switch_is_a_setting_of_the_whole_run_or_an_action_from_now_on() {
     assert!(screen::assumptions(&model).iter().any(|a| a.id == "latency" && a.is_held));
 }
 
-/// The letters, run to their end.
+/// Returns a session of the `crossed-letters` scene that has run to its end.
 fn ended() -> Model {
     let mut model = letters();
     model.update(Msg::ToEnd);
@@ -42,7 +43,8 @@ fn what_is_turned_at_the_end_changes_the_whole_run_and_leaves_a_ghost() {
     fresh.update(Msg::ToEnd);
     settle(&mut fresh);
     assert_eq!(hash(&model), hash(&fresh), "the run is as if it had been so from the start");
-    // A dial that is turned on is one change: the ghost is what was there before the hand came.
+    // Consecutive adjustments of one dial count as one change, so the ghost (the previous run) is still the
+    // run from before the first adjustment.
     model.update(Msg::Dial("crossed-letters.later".into(), 70_000_000));
     assert_eq!(model.ghost().map(|(ghost, _)| ghost.hash().to_string()), Some(before.clone()));
     assert_eq!(screen::branches(&model).len(), 2, "and one branch of the history");
@@ -52,7 +54,8 @@ fn what_is_turned_at_the_end_changes_the_whole_run_and_leaves_a_ghost() {
 
 #[test]
 fn a_change_in_the_middle_stays_at_the_instant_that_was_shown() {
-    // Without latency the sandbox's own program is over at once, and a finished run stays at its end.
+    // Skip the sandbox: without latency its default program finishes immediately, and a finished run stays at
+    // its end.
     for scene in scenes::ALL.iter().filter(|scene| scene.id != "sandbox") {
         let mut model = Model::new(scene);
         steps(&mut model, 3);
@@ -88,7 +91,7 @@ fn the_selected_event_is_found_again_and_what_a_hand_did_is_done_again() {
     model.update(Msg::Act(Act::Drop(letter.name)));
     model.update(Msg::ToEnd);
     settle(&mut model);
-    // Bob has read the letter of alice by now, so that his own is not his first event any more.
+    // With this delay Bob receives Alice's letter first, so sending his own is no longer his first event.
     model.update(Msg::Dial("crossed-letters.later".into(), 60_000_000));
     let Selection::Event(found) = model.view.selection else { panic!("{:?}", model.view.selection) };
     assert_eq!(model.trace().message(found).map(|m| model.trace().message_ref(m, 0)), Some(letter.name));
