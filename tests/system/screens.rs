@@ -27,7 +27,7 @@ fn open_log(model: &mut Model) {
 
 #[test]
 #[expect(deprecated, reason = "the released methods must agree with the subject")]
-fn a_log_covers_the_sandbox_until_it_is_closed() {
+fn imported_log_replaces_the_sandbox_until_it_is_closed() {
     let mut model = guided();
     assert!(matches!(Subject::of(&model), Subject::Scene { scene, .. } if scene.id == scenes::OPENING.id));
     assert_eq!((model.is_sandbox(), model.is_log()), (false, false));
@@ -41,7 +41,7 @@ fn a_log_covers_the_sandbox_until_it_is_closed() {
 }
 
 #[test]
-fn a_log_moves_a_session_into_the_lab_and_leaves_other_screens_alone() {
+fn opening_a_log_switches_only_session_screens_to_the_lab() {
     let (mut model, lecture, lab) = (guided(), Screen::Session(Form::Lecture), Screen::Session(Form::Lab));
     model.update(Msg::Page(PageMsg::Embed));
     assert_eq!(lecture.corrected(&model), None);
@@ -52,13 +52,13 @@ fn a_log_moves_a_session_into_the_lab_and_leaves_other_screens_alone() {
 }
 
 #[test]
-fn draw_leads_back_to_where_it_was_first_opened() {
+fn leaving_draw_returns_to_the_screen_that_first_opened_it() {
     let twice = Screen::Challenges.draw(None).draw(Some("a -> b".to_owned()));
     assert_eq!(*twice.without_draw(), Screen::Challenges);
 }
 
 #[test]
-fn the_sandbox_and_a_challenge_belong_to_code() {
+fn sandbox_and_challenges_belong_to_the_code_section() {
     let section = |model: &Model| Screen::session(model).section(model);
     let mut model = guided();
     assert_eq!(section(&model), Section::Course);

@@ -35,7 +35,7 @@ fn search(link: &str) -> (RunSpec, &'static Claim) {
 }
 
 #[test]
-fn a_counterexample_replaces_the_step_s_picture_until_a_control_is_changed() {
+fn counterexample_replaces_the_lesson_diagram_until_a_control_changes() {
     let mut model = begun(TASK);
     let before = screen::search_offer(&model).expect("a search");
     model.update(Msg::Dial("antarctica.votes".to_owned(), memory()));
@@ -70,14 +70,14 @@ fn memory() -> i64 {
 }
 
 #[test]
-fn a_board_has_a_search_for_each_choice() {
+fn search_table_has_a_row_for_each_dial_choice() {
     let rows = screen::search_board(&begun(TASK));
     let value = |link: &str| Link::parse(link).expect("a link").spec.all_settings().dials["antarctica.votes"];
     assert_eq!(rows.iter().map(|(_, link)| value(link)).collect::<Vec<_>>(), [0, 1]);
 }
 
 #[test]
-fn the_linter_runs_the_search_of_a_task() {
+fn linter_verifies_search_tasks_by_running_them() {
     let report = |from: &str, to: &str| lesson_file::lint("votes.md", &TASK.replace(from, to)).to_string();
     assert!(report("", "").contains("no problems"), "{}", report("", ""));
     for (from, to, error) in [
@@ -93,7 +93,7 @@ fn the_linter_runs_the_search_of_a_task() {
 }
 
 #[test]
-fn a_link_to_a_counterexample_is_told_sentence_by_sentence() {
+fn linked_counterexample_is_narrated_sentence_by_sentence() {
     let raft = RunSpec::of(scenes::find("raft").expect("a scene"));
     let (run, claim) =
         search(&screen::run_link(raft.with_dials(&[("raft.bug", "volatile-vote")]).expect("a bug")));
@@ -122,7 +122,7 @@ fn a_link_to_a_counterexample_is_told_sentence_by_sentence() {
 }
 
 #[test]
-fn a_shared_counterexample_of_the_sandbox_is_told_in_the_guided_form() {
+fn shared_sandbox_counterexample_is_narrated_in_guided_mode() {
     let lesson = crate::course::lesson("d223fa9d/paxos");
     let place = (0..lesson.lesson.steps.len()).find(|place| lesson.kind(*place) == StepKind::Mend);
     let faulty = lesson.lesson.steps[place.expect("a mend")].moment.as_ref().and_then(|it| it.run.program());

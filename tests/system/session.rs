@@ -53,7 +53,7 @@ fn crossing() -> Model {
 }
 
 #[test]
-fn stepping_forward_and_back_says_what_happened() {
+fn stepping_forward_and_back_updates_the_position_and_status() {
     let mut model = letters();
     model.update(Msg::Step);
     assert!(model.status.starts_with("Alice sends"), "{}", model.status);
@@ -68,7 +68,7 @@ fn stepping_forward_and_back_says_what_happened() {
 }
 
 #[test]
-fn running_to_the_end_and_stepping_to_it_are_one() {
+fn seeking_playing_and_stepping_to_the_end_give_the_same_trace() {
     let (mut ran, mut stepped, mut played) = (letters(), letters(), letters());
     ran.update(Msg::ToEnd);
     settle(&mut ran);
@@ -82,7 +82,7 @@ fn running_to_the_end_and_stepping_to_it_are_one() {
 }
 
 #[test]
-fn playing_keeps_to_its_speed() {
+fn playback_advances_at_the_selected_speed() {
     let mut model = letters();
     model.update(Msg::Speed(app::Speed(Duration::millis(10))));
     model.update(Msg::Run);
@@ -94,7 +94,7 @@ fn playing_keeps_to_its_speed() {
 }
 
 #[test]
-fn a_dropped_letter_is_lost_and_going_back_finds_it_again() {
+fn stepping_back_restores_a_dropped_message() {
     let mut model = crossing();
     let flight = screen::in_flight(&model)[0].clone();
     model.update(Msg::Act(Act::Drop(flight.name)));
@@ -107,7 +107,7 @@ fn a_dropped_letter_is_lost_and_going_back_finds_it_again() {
 }
 
 #[test]
-fn acting_after_going_back_branches_and_both_branches_stay() {
+fn intervening_after_a_rewind_creates_a_branch_and_keeps_the_original() {
     let mut model = crossing();
     let names: Vec<_> = screen::in_flight(&model).into_iter().map(|flight| flight.name).collect();
     model.update(Msg::Act(Act::Drop(names[0])));
@@ -125,7 +125,7 @@ fn acting_after_going_back_branches_and_both_branches_stay() {
 }
 
 #[test]
-fn a_branch_that_is_taken_up_is_the_one_that_was_left() {
+fn switching_branches_restores_their_exact_state() {
     let mut model = letters();
     steps(&mut model, 4);
     model.update(Msg::Act(Act::Pause(BOB)));
@@ -169,7 +169,7 @@ fn branches_that_reach_the_same_state_are_shown_as_such() {
 }
 
 #[test]
-fn every_act_by_hand_works_or_says_why_not() {
+fn manual_interventions_are_recorded_or_rejected_with_a_reason() {
     let mut model = crossing();
     let name = screen::in_flight(&model)[0].name;
     let acts = [
@@ -197,7 +197,7 @@ fn every_act_by_hand_works_or_says_why_not() {
 }
 
 #[test]
-fn a_chosen_message_comes_next() {
+fn chosen_message_is_delivered_next() {
     let mut model = crossing();
     let second = screen::next_choices(&model)[1].clone();
     assert!(matches!(second.choice, Choice::Message(name) if name.from == BOB));
@@ -210,7 +210,7 @@ fn a_chosen_message_comes_next() {
 }
 
 #[test]
-fn running_until_stops_where_it_should() {
+fn run_until_stops_at_each_kind_of_condition() {
     let until = |until: Until| {
         let mut model = letters();
         model.update(Msg::Until(until));
@@ -246,7 +246,7 @@ fn running_until_stops_where_it_should() {
 }
 
 #[test]
-fn a_node_sees_less_than_the_observer_outside() {
+fn node_view_shows_only_its_own_events_or_its_causal_past() {
     let mut model = letters();
     model.update(Msg::ToEnd);
     settle(&mut model);
@@ -264,7 +264,7 @@ fn a_node_sees_less_than_the_observer_outside() {
 }
 
 #[test]
-fn the_inspector_shows_readings_stamps_payload_and_journey() {
+fn inspector_shows_causes_timestamps_payload_and_message_hops() {
     let mut model = letters();
     model.update(Msg::ToEnd);
     settle(&mut model);
@@ -282,7 +282,7 @@ fn the_inspector_shows_readings_stamps_payload_and_journey() {
 }
 
 #[test]
-fn what_is_let_happen_is_one_step_back_and_forth() {
+fn forced_delivery_is_undone_and_redone_in_one_step() {
     let mut model = crossing();
     let before = (model.position(), hash(&model));
     let late = screen::in_flight(&model)[1].clone();
@@ -304,7 +304,7 @@ fn what_is_let_happen_is_one_step_back_and_forth() {
 }
 
 #[test]
-fn the_inspector_tells_a_node_only_what_it_can_know() {
+fn inspector_in_a_node_view_hides_what_the_node_cannot_know() {
     let mut model = crossing();
     steps(&mut model, 1);
     let theirs = model.trace().last_of(BOB).expect("his letter");
@@ -329,7 +329,7 @@ fn the_inspector_tells_a_node_only_what_it_can_know() {
 }
 
 #[test]
-fn a_turn_that_a_node_does_not_notice_is_not_told_in_its_view() {
+fn node_view_does_not_report_turns_that_the_node_cannot_observe() {
     let mut model = letters();
     model.update(Msg::ViewAs(ViewAs::Node(BOB, Sight::Saw)));
     model.update(Msg::Step);
@@ -342,7 +342,7 @@ fn a_turn_that_a_node_does_not_notice_is_not_told_in_its_view() {
 /// The frame loop fills a frame with ticks only while the model reports background work, so recomputing a run
 /// must report it.
 #[test]
-fn a_long_run_that_is_made_again_asks_for_more_ticks_a_frame() {
+fn long_run_is_recomputed_in_the_background_over_many_ticks() {
     let mut model = Model::new(scenes::find("telemetry").expect("a scene"));
     model.update(Msg::Seek(5_000));
     settle(&mut model);
@@ -358,7 +358,7 @@ fn a_long_run_that_is_made_again_asks_for_more_ticks_a_frame() {
 }
 
 #[test]
-fn a_far_place_is_gone_to_in_slices_and_can_be_given_up() {
+fn distant_seek_is_incremental_and_can_be_cancelled() {
     let mut there = Model::new(scenes::find("telemetry").expect("a scene"));
     there.update(Msg::Seek(5_000));
     settle(&mut there);

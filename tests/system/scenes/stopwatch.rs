@@ -47,7 +47,7 @@ fn took(spec: ClockSpec, (at, way): (u64, u64), set_by: i64) -> [i64; 2] {
 }
 
 #[test]
-fn an_answer_takes_what_the_clock_says() {
+fn measured_round_trip_reflects_clock_jumps_drift_and_resolution() {
     const MS: i64 = 1_000_000;
     let right = ClockSpec::default();
     let drifting = |ppm: i64| ClockSpec { drift_ppb: ppm * 1_000, ..right };
@@ -63,7 +63,7 @@ fn an_answer_takes_what_the_clock_says() {
 }
 
 #[test]
-fn a_clock_that_is_set_moves_the_moment_of_giving_up() {
+fn clock_jump_shifts_wall_clock_timeouts_but_not_monotonic_ones() {
     // No reply arrives, because the latency is longer than the run.
     let after = |set_by: i64| {
         let mut script = Script::default();
@@ -85,7 +85,7 @@ fn a_clock_that_is_set_moves_the_moment_of_giving_up() {
 }
 
 #[test]
-fn one_wrong_length_of_time_is_smoothed_away_by_nineteen_answers() {
+fn moving_average_needs_nineteen_samples_to_recover_from_a_negative_duration() {
     let (_, engine) = run("stopwatch", None, &[]);
     let noted = engine.program::<Stopwatch>(G1).expect("it is up").noted();
     let wrong = noted.iter().position(|noted| noted.took < 0).expect("minus 970 ms");
@@ -102,7 +102,7 @@ fn one_wrong_length_of_time_is_smoothed_away_by_nineteen_answers() {
 }
 
 #[test]
-fn what_is_claimed_of_it_goes_by_the_clocks_that_were_chosen() {
+fn stopwatch_verdicts_depend_on_the_selected_clocks() {
     let with = |dials: &[(&str, i64)]| verdicts(&run("stopwatch", None, dials));
     assert_eq!(with(&[]), "--+-+-", "the wall clock for all three, and a leap second");
     let monotonic = [("stopwatch.measures", 1), ("stopwatch.gives-up", 1)];

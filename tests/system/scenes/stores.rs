@@ -17,7 +17,7 @@ fn spec(scene: &str, dials: &[(&str, &str)]) -> RunSpec {
 /// Uses the run from Gilbert and Lynch's CAP proof: a write on one side of a partition, then a read on the
 /// other.
 #[test]
-fn in_a_partition_each_store_is_either_stale_or_silent() {
+fn partitioned_store_is_either_stale_or_unavailable() {
     for store in ["nearest", "majority", "leader", "own-reads"] {
         let dials = [("two-questions.work", "write-then-read"), ("two-questions.store", store)];
         let spec = spec("two-questions", &dials);
@@ -28,7 +28,7 @@ fn in_a_partition_each_store_is_either_stale_or_silent() {
 
 /// With several writers, ABD is linearizable only if a write first queries a quorum.
 #[test]
-fn two_writers_need_the_query() {
+fn abd_with_two_writers_needs_the_query_phase() {
     let broken = |query: &str| {
         let mut spec = spec(
             "promises",

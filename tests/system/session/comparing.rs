@@ -55,7 +55,7 @@ fn acts(trace: &Trace) -> BTreeMap<(String, String), usize> {
 }
 
 #[test]
-fn a_branch_beside_another_says_where_they_go_apart() {
+fn comparing_branches_reports_where_they_diverge() {
     let model = letter_lost();
     let comparison = view(&model);
     assert!(comparison.says.starts_with("Equal up to turn 2; then here "), "{}", comparison.says);
@@ -75,7 +75,7 @@ fn a_branch_beside_another_says_where_they_go_apart() {
 }
 
 #[test]
-fn both_go_back_together_to_where_they_are_the_same() {
+fn compared_runs_rewind_together_to_their_common_prefix() {
     let mut model = letter_lost();
     for turn in (0..=2).rev() {
         model.update(Msg::Seek(turn));
@@ -90,7 +90,7 @@ fn both_go_back_together_to_where_they_are_the_same() {
 }
 
 #[test]
-fn a_run_beside_itself_is_the_same_at_every_turn_of_every_scene() {
+fn run_compared_with_itself_never_diverges() {
     for scene in scenes::ALL {
         let mut model = Model::new(scene);
         let seed = model.spec().seed.0.to_string();
@@ -108,7 +108,7 @@ fn a_run_beside_itself_is_the_same_at_every_turn_of_every_scene() {
 }
 
 #[test]
-fn a_deed_at_the_present_turn_is_done_in_both_or_in_none() {
+fn intervention_at_the_current_turn_applies_to_both_runs_or_neither() {
     let mut model = letters();
     steps(&mut model, 2);
     model.update(Msg::Act(Act::Crash(BOB)));
@@ -129,7 +129,7 @@ fn a_deed_at_the_present_turn_is_done_in_both_or_in_none() {
 }
 
 #[test]
-fn another_seed_is_compared_and_what_cannot_be_is_refused_in_a_sentence() {
+fn comparison_accepts_another_seed_and_rejects_invalid_targets() {
     let mut model = Model::new(scenes::find("telemetry").expect("it exists"));
     model.update(Msg::Assume("reliable".to_owned(), false));
     steps(&mut model, 60);
@@ -150,7 +150,7 @@ fn another_seed_is_compared_and_what_cannot_be_is_refused_in_a_sentence() {
 }
 
 #[test]
-fn an_event_is_selected_in_both_runs_or_where_it_happened() {
+fn selecting_an_event_also_selects_its_counterpart_if_any() {
     let mut model = letter_lost();
     let there: Vec<EventId> = other(&model).trace().events().collect();
     let mut alone = 0;
@@ -176,7 +176,7 @@ fn an_event_is_selected_in_both_runs_or_where_it_happened() {
 }
 
 #[test]
-fn a_node_that_saw_the_same_cannot_tell_the_runs_apart() {
+fn node_with_identical_observations_cannot_distinguish_the_runs() {
     let mut model = letter_lost();
     let lost = model.engine().tape().actions().iter().find_map(|action| match &action.act {
         Act::Drop(name) => Some((name.from, name.to)),
@@ -207,7 +207,7 @@ fn a_node_that_saw_the_same_cannot_tell_the_runs_apart() {
 }
 
 #[test]
-fn the_axis_is_along_causes_while_two_are_compared_and_comes_back() {
+fn comparison_uses_the_causal_axis_and_restores_the_previous_one() {
     let mut model = letter_lost();
     assert_eq!(model.view.axis, Axis::Causal);
     model.update(Msg::Compare(Comparing::Stop));

@@ -3,7 +3,7 @@
 use lightcone::app::judged::{link, read_link};
 
 #[test]
-fn a_link_brings_the_text() {
+fn exercise_source_round_trips_through_a_link() {
     for exercise in lightcone_judge::ALL {
         let link = link(exercise.id, exercise.solution);
         assert!(link.len() < 2_000, "{link}");

@@ -4,7 +4,7 @@
 use super::*;
 
 #[test]
-fn a_link_opens_the_exact_state_and_survives_the_way() {
+fn shared_link_restores_the_exact_run_and_view() {
     let mut model = crossing();
     model.update(Msg::Act(Act::Drop(screen::in_flight(&model)[1].name)));
     steps(&mut model, 2);
@@ -26,7 +26,7 @@ fn a_link_opens_the_exact_state_and_survives_the_way() {
 }
 
 #[test]
-fn a_bad_link_opens_a_dialog_and_the_session_stays() {
+fn invalid_link_opens_a_dialog_and_leaves_the_session_unchanged() {
     let mut model = crossing();
     let before = hash(&model);
     let good = screen::share(&model).fragment;
@@ -46,7 +46,7 @@ fn a_bad_link_opens_a_dialog_and_the_session_stays() {
 }
 
 #[test]
-fn a_session_is_kept_whole() {
+fn saved_session_restores_its_position_and_branches() {
     let mut model = crossing();
     let names: Vec<_> = screen::in_flight(&model).into_iter().map(|flight| flight.name).collect();
     model.update(Msg::Act(Act::Drop(names[0])));
@@ -64,7 +64,7 @@ fn a_session_is_kept_whole() {
 }
 
 #[test]
-fn a_scene_that_was_left_is_found_as_it_was() {
+fn returning_to_a_scene_restores_its_state() {
     let mut model = crossing();
     let before = hash(&model);
     let other = scenes::ALL.iter().find(|scene| scene.id != "crossed-letters").expect("a second scene");
@@ -75,7 +75,7 @@ fn a_scene_that_was_left_is_found_as_it_was() {
 }
 
 #[test]
-fn a_link_beyond_the_end_opens_at_the_end_and_says_so() {
+fn link_beyond_the_end_opens_at_the_end_with_a_notice() {
     let mut model = letters();
     steps(&mut model, 3);
     let mut link = model.link();
@@ -91,7 +91,7 @@ fn a_link_beyond_the_end_opens_at_the_end_and_says_so() {
 }
 
 #[test]
-fn a_link_that_would_compute_for_hours_waits_and_says_so() {
+fn excessively_costly_link_pauses_with_a_notice() {
     let mut spec = scenes::RunSpec::of(scenes::find("telemetry").expect("a scene"));
     let mut settings = lightcone::sim::Settings::default();
     for fault in ["reliable", "secure"] {

@@ -23,7 +23,7 @@ fn telemetry() -> Model {
 }
 
 #[test]
-fn a_lane_that_is_dragged_is_one_change_however_many_it_passes() {
+fn dragging_a_lane_past_several_others_is_one_undo_step() {
     let mut model = telemetry();
     let all: Vec<NodeId> = NodeId::first(model.trace().nodes()).collect();
     for onto in 1..all.len() {
@@ -39,7 +39,7 @@ fn a_lane_that_is_dragged_is_one_change_however_many_it_passes() {
 }
 
 #[test]
-fn lanes_are_joined_to_a_band_and_parted_again() {
+fn lanes_can_be_grouped_and_ungrouped() {
     let mut model = telemetry();
     let [a, b, c] = [0, 1, 2].map(NodeId);
     look(&mut model, ViewMsg::Join(b, a));
@@ -56,7 +56,7 @@ fn lanes_are_joined_to_a_band_and_parted_again() {
 }
 
 #[test]
-fn a_hidden_lane_comes_back_to_its_place_and_the_last_one_stays() {
+fn hidden_lane_keeps_its_position_and_the_last_lane_cannot_be_hidden() {
     let mut model = telemetry();
     let all: Vec<NodeId> = NodeId::first(model.trace().nodes()).collect();
     model.update(Msg::Lane(all[1], false));
@@ -71,7 +71,7 @@ fn a_hidden_lane_comes_back_to_its_place_and_the_last_one_stays() {
 }
 
 #[test]
-fn the_table_lists_what_the_lanes_show() {
+fn event_table_lists_only_events_of_visible_lanes() {
     let mut model = telemetry();
     let all = model.trace().len();
     assert_eq!((screen::events(&model, 0, all).all, screen::events(&model, 0, all).hidden), (all, 0));
@@ -113,7 +113,7 @@ fn the_table_lists_what_the_lanes_show() {
 /// In the inspector, each vector clock entry links to the event that has that count, and every linked cause
 /// is in the selected event's causal past.
 #[test]
-fn each_entry_of_a_stamp_leads_back_to_the_event_that_raised_it() {
+fn each_timestamp_entry_links_to_the_event_that_incremented_it() {
     let mut model = telemetry();
     let events: Vec<EventId> = model.trace().events().collect();
     let mut told = 0;
@@ -154,7 +154,7 @@ fn each_entry_of_a_stamp_leads_back_to_the_event_that_raised_it() {
 }
 
 #[test]
-fn a_node_believes_what_reached_it_and_what_is_so_stands_beside() {
+fn inspector_shows_a_nodes_beliefs_next_to_the_facts() {
     let mut model = letters();
     steps(&mut model, 2);
     let letter = model.engine().in_flight().into_iter().find(|flight| flight.name.from == ALICE);
@@ -178,7 +178,7 @@ fn a_node_believes_what_reached_it_and_what_is_so_stands_beside() {
 }
 
 #[test]
-fn an_arrival_is_believed_exactly_when_a_path_of_messages_told_of_it() {
+fn node_knows_of_an_arrival_exactly_when_it_is_in_its_causal_past() {
     let mut model = Model::new(scenes::find("thruster").expect("it exists"));
     let (mut believed, mut doubted) = (0, 0);
     for _ in 0..60 {
@@ -222,7 +222,7 @@ fn an_arrival_is_believed_exactly_when_a_path_of_messages_told_of_it() {
 }
 
 #[test]
-fn a_node_has_nothing_in_its_table_that_it_does_not_notice() {
+fn node_view_omits_pauses_crashes_and_clock_jumps() {
     let mut model = Model::new(scenes::find("clock-sync").expect("it exists"));
     steps(&mut model, 30);
     let nodes: Vec<NodeId> = NodeId::first(model.trace().nodes()).collect();

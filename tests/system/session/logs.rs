@@ -33,7 +33,7 @@ fn session() -> Model {
 }
 
 #[test]
-fn a_log_is_looked_at_like_a_run() {
+fn imported_log_can_be_searched_and_inspected_like_a_run() {
     let mut model = session();
     model.open_log(file(LOG));
     assert_eq!(model.status, "two.log, good: 3 events at 2 hosts, 0 errors, 0 lines left out.");
@@ -67,7 +67,7 @@ fn a_log_is_looked_at_like_a_run() {
 }
 
 #[test]
-fn errors_are_listed_with_their_lines_and_lead_to_their_events() {
+fn log_errors_have_line_numbers_and_link_to_their_events() {
     let mut model = session();
     model.open_log(file(LOG));
     assert_eq!(log_view(&model).map(|log| (log.error_count, log.chosen)), Some((0, 0)));
@@ -91,7 +91,7 @@ fn errors_are_listed_with_their_lines_and_lead_to_their_events() {
 }
 
 #[test]
-fn what_is_exported_of_a_log_is_read_as_the_same_log() {
+fn log_round_trips_through_json_export() {
     let mut model = session();
     let run = export::json(&model);
     model.open_log(file(LOG));
@@ -118,7 +118,7 @@ fn what_is_exported_of_a_log_is_read_as_the_same_log() {
 
 #[test]
 #[expect(deprecated, reason = "a released message is refused too")]
-fn what_means_nothing_for_a_log_is_refused_with_a_reason() {
+fn simulation_commands_on_a_log_are_rejected_with_a_reason() {
     let mut model = session();
     model.open_log(file(LOG));
     let (trace, view) = (model.trace().hash(), model.view.clone());
@@ -148,7 +148,7 @@ fn what_means_nothing_for_a_log_is_refused_with_a_reason() {
 }
 
 #[test]
-fn the_session_below_is_kept_and_comes_back() {
+fn closing_a_log_restores_the_previous_session() {
     let mut model = session();
     let (saved, link, position) = (save(&model), model.link().write(), model.position());
     model.update(Msg::Run);
@@ -171,7 +171,7 @@ fn the_session_below_is_kept_and_comes_back() {
 }
 
 #[test]
-fn scenes_and_links_take_the_place_of_a_log() {
+fn opening_a_scene_or_link_closes_the_log() {
     let mut model = session();
     let position = model.position();
     model.open_log(file(LOG));
@@ -195,7 +195,7 @@ fn scenes_and_links_take_the_place_of_a_log() {
 }
 
 #[test]
-fn a_log_is_exported_as_a_file_that_can_be_read_back() {
+fn log_round_trips_through_shiviz_export() {
     let mut model = session();
     model.open_log(file(LOG));
     let text = export::shiviz(&model);
@@ -208,7 +208,7 @@ fn a_log_is_exported_as_a_file_that_can_be_read_back() {
 }
 
 #[test]
-fn a_drawn_shape_is_searched_like_words() {
+fn log_can_be_searched_for_a_drawn_message_pattern() {
     let mut model = session();
     model.open_log(file(LOG));
     let shape = |text: &str| notation::read(text).unwrap_or_else(|mistakes| panic!("{}", mistakes[0])).trace;
@@ -233,7 +233,7 @@ const TWICE: &str = "--- good ---\na {\"a\":1}\nasks\nb {\"b\":1, \"a\":1}\nansw
     --- bad ---\na {\"a\":1}\nasks\nb {\"b\":1, \"a\":1}\nanswers no\na {\"a\":2, \"b\":1}\nhears\n";
 
 #[test]
-fn two_executions_of_a_log_are_compared_as_two_runs_are() {
+fn two_executions_of_a_log_can_be_compared() {
     let mut model = session();
     model.open_log(file(TWICE));
     let axis = model.view.axis;
@@ -278,7 +278,7 @@ fn two_executions_of_a_log_are_compared_as_two_runs_are() {
 }
 
 #[test]
-fn long_executions_are_compared_in_slices_and_the_page_says_so() {
+fn long_executions_are_compared_incrementally_with_a_status_message() {
     // Each execution has two hosts with 10,000 events each. If `asleep` is given, that event of b is "sleeps"
     // instead of "works".
     let long = |name: &str, asleep: Option<u32>| {
@@ -349,7 +349,7 @@ fn read(log: &str) -> LogFile {
 }
 
 #[test]
-fn clocks_that_differ_are_said_and_are_no_errors() {
+fn clock_skew_in_a_log_is_reported_but_is_not_an_error() {
     let log = "{\"node\":\"a\",\"time\":\"10:00:05\",\"event\":\"send\",\"message\":\"m\"}\n\
                {\"node\":\"b\",\"time\":\"10:00:03\",\"event\":\"receive\",\"message\":\"m\"}\n";
     let mut model = session();

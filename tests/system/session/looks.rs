@@ -39,7 +39,7 @@ fn arranged() -> Model {
 }
 
 #[test]
-fn an_arrangement_is_kept_in_the_link_and_in_the_session() {
+fn view_options_are_stored_in_links_and_saved_sessions() {
     let model = arranged();
     let plain = View {
         look: View::default().look,
@@ -55,7 +55,7 @@ fn an_arrangement_is_kept_in_the_link_and_in_the_session() {
 }
 
 #[test]
-fn a_link_without_an_arrangement_is_as_it_was() {
+fn reverting_view_options_restores_the_original_link() {
     let mut model = model();
     let before = model.link().write();
     look(&mut model, ViewMsg::Vertical(true));
@@ -69,7 +69,7 @@ fn a_link_without_an_arrangement_is_as_it_was() {
 }
 
 #[test]
-fn marks_alone_are_kept_and_taken_back() {
+fn overlay_changes_are_stored_in_links_and_can_be_undone() {
     let mut model = model();
     let usual = model.view.overlays.clone();
     look(&mut model, ViewMsg::Overlay("skew", true));
@@ -85,7 +85,7 @@ fn marks_alone_are_kept_and_taken_back() {
 }
 
 #[test]
-fn a_second_event_is_before_after_or_concurrent_with_its_proof() {
+fn selecting_two_events_shows_their_relation_and_causal_chain() {
     let mut model = model();
     let (trace, causality) = (model.trace(), model.causality());
     let pairs = trace.events().flat_map(|one| trace.events().map(move |other| (one, other)));
@@ -112,7 +112,7 @@ fn a_second_event_is_before_after_or_concurrent_with_its_proof() {
 }
 
 #[test]
-fn changes_of_the_view_are_taken_back_one_by_one_and_made_again() {
+fn view_changes_can_be_undone_and_redone_one_by_one() {
     let mut model = model();
     let start = model.view.clone();
     let mut seen = vec![start.clone()];
@@ -145,7 +145,7 @@ fn changes_of_the_view_are_taken_back_one_by_one_and_made_again() {
 }
 
 #[test]
-fn a_drag_of_a_handle_is_one_change() {
+fn dragging_a_cut_handle_is_one_undo_step() {
     let mut model = model();
     look(&mut model, ViewMsg::CutNow);
     let before = model.view.clone();
@@ -157,7 +157,7 @@ fn a_drag_of_a_handle_is_one_change() {
 }
 
 #[test]
-fn a_selection_is_no_change_of_the_view_and_is_kept_on_the_way_back() {
+fn undoing_a_view_change_keeps_the_selection() {
     let mut model = model();
     look(&mut model, ViewMsg::Vertical(true));
     model.update(Msg::Select(Selection::Event(EventId(3))));
@@ -166,7 +166,7 @@ fn a_selection_is_no_change_of_the_view_and_is_kept_on_the_way_back() {
 }
 
 #[test]
-fn a_cut_says_what_breaks_it_and_is_mended() {
+fn inconsistent_cut_is_reported_and_can_be_extended_to_a_consistent_one() {
     let mut model = model();
     assert_eq!(screen::cut(&model), None);
     let trace = model.trace();
@@ -187,7 +187,7 @@ fn a_cut_says_what_breaks_it_and_is_mended() {
 }
 
 #[test]
-fn a_hostile_tail_is_refused() {
+fn out_of_range_view_options_in_a_link_are_rejected_or_clamped() {
     let mut model = arranged();
     model.view.look.talks_with = Some(NodeId(60_000));
     let refused = Link::parse(&model.link().write()).expect_err("there is no such node").to_string();
@@ -201,7 +201,7 @@ fn a_hostile_tail_is_refused() {
 }
 
 #[test]
-fn matches_are_counted_and_visited_in_turn() {
+fn event_search_counts_matches_and_cycles_through_them() {
     let mut model = model();
     model.update(Msg::Find(Find::Text("kind:receive".to_owned())));
     let trace = model.trace();
@@ -226,7 +226,7 @@ fn matches_are_counted_and_visited_in_turn() {
 }
 
 #[test]
-fn a_node_s_view_finds_what_it_sees_and_counts_no_more() {
+fn event_search_in_a_node_view_matches_only_visible_events() {
     let mut model = model();
     let everything = |model: &mut Model| {
         model.update(Msg::Find(Find::Text("kind:receive".to_owned())));

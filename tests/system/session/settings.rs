@@ -6,7 +6,7 @@ use lightcone::sim::Settings;
 use super::*;
 
 #[test]
-fn a_switch_is_a_setting_of_the_whole_run_or_an_action_from_now_on() {
+fn toggling_a_fault_applies_to_the_whole_run_or_from_the_current_turn() {
     let mut model = letters();
     model.update(Msg::Assume("latency".into(), true));
     assert!(model.engine().tape().actions().is_empty());
@@ -33,7 +33,7 @@ fn ended() -> Model {
 }
 
 #[test]
-fn what_is_turned_at_the_end_changes_the_whole_run_and_leaves_a_ghost() {
+fn changing_a_dial_recomputes_the_run_and_keeps_the_previous_trace() {
     let mut model = ended();
     let before = hash(&model);
     model.update(Msg::Dial("crossed-letters.later".into(), 60_000_000));
@@ -53,7 +53,7 @@ fn what_is_turned_at_the_end_changes_the_whole_run_and_leaves_a_ghost() {
 }
 
 #[test]
-fn a_change_in_the_middle_stays_at_the_instant_that_was_shown() {
+fn changing_settings_mid_run_keeps_the_displayed_time() {
     // Skip the sandbox: without latency its default program finishes immediately, and a finished run stays at
     // its end.
     for scene in scenes::ALL.iter().filter(|scene| scene.id != "sandbox") {
@@ -82,7 +82,7 @@ fn a_change_in_the_middle_stays_at_the_instant_that_was_shown() {
 }
 
 #[test]
-fn the_selected_event_is_found_again_and_what_a_hand_did_is_done_again() {
+fn changing_settings_keeps_the_selection_and_replays_interventions() {
     let mut model = crossing();
     let letter = screen::in_flight(&model)[1].clone();
     assert_eq!(letter.name.from, BOB);
@@ -101,7 +101,7 @@ fn the_selected_event_is_found_again_and_what_a_hand_did_is_done_again() {
 }
 
 #[test]
-fn what_cannot_be_done_again_is_said() {
+fn intervention_that_cannot_be_replayed_is_reported() {
     let mut model = crossing();
     steps(&mut model, 2);
     let answer = screen::in_flight(&model)[0].clone();
@@ -118,7 +118,7 @@ fn what_cannot_be_done_again_is_said() {
 }
 
 #[test]
-fn a_switch_changes_the_picture_or_says_why_not() {
+fn toggling_a_fault_changes_the_run_or_explains_why_not() {
     for entry in lightcone::faults::ALL {
         let mut model = ended();
         let is_held = model.engine().fault(entry.id).expect("a fault").0;
@@ -129,7 +129,7 @@ fn a_switch_changes_the_picture_or_says_why_not() {
 }
 
 #[test]
-fn reset_gives_the_scene_as_it_was_made() {
+fn reset_restores_the_scene_defaults() {
     let mut model = crossing();
     model.update(Msg::Act(Act::Crash(BOB)));
     model.update(Msg::Assume("latency".into(), true));
@@ -147,7 +147,7 @@ fn reset_gives_the_scene_as_it_was_made() {
 }
 
 #[test]
-fn an_attacker_gets_a_lane_and_is_forgotten_where_it_has_not_come_yet() {
+fn attacker_gets_a_lane_that_disappears_on_rewinding() {
     let mut model = Model::new(scenes::find("telemetry").expect("a scene"));
     let nodes = model.trace().nodes();
     let eve = NodeId(nodes as u16);
@@ -193,7 +193,7 @@ fn agencies_are_shown_while_there_is_more_than_one_administrator() {
 }
 
 #[test]
-fn a_dial_out_of_range_is_refused_in_a_sentence() {
+fn invalid_dial_or_seed_is_rejected_with_a_message() {
     let mut model = letters();
     model.update(Msg::Dial("reliable.loss".into(), -1));
     assert!(model.status.contains("reliable.loss") && model.status.contains("-1"), "{}", model.status);
