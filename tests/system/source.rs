@@ -1,22 +1,23 @@
-//! Reading the project's own sources, for the tests that hold house rules.
+//! Reads the project's own source files for the tests that enforce its conventions.
 //!
-//! Knows what is code, comment and string in Rust; must not know any rule. The tests are compiled without optimisation,
-//! where an iterator takes many calls for each byte, so whatever reads all sources is a plain loop over bytes.
+//! This module separates Rust code from comments and strings, and must not depend on any particular rule.
+//! Functions that scan all sources use plain loops over bytes, because tests are compiled without
+//! optimisation and an iterator would cost many calls per byte.
 
 use std::fs;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::{LazyLock, OnceLock};
 
-/// A file of the project.
+/// A text file of the project.
 pub struct File {
-    /// Where it is below the top folder, with `/` between the parts.
+    /// The path relative to the repository root, with `/` as the separator.
     pub path: String,
-    /// Its text.
+    /// The contents of the file.
     pub text: String,
 }
 
-/// A file that is read at first need. It has no [`File`] if it is no text.
+/// A project file that is read on first use. It has no [`File`] if it is not valid UTF-8.
 struct Entry {
     path: String,
     extension: String,
@@ -51,7 +52,8 @@ static TREE: LazyLock<Vec<Entry>> = LazyLock::new(|| {
     found
 });
 
-/// All text files with one of these extensions, sorted by path, without what tools have made and a teacher's course.
+/// Returns all text files with one of the given extensions, sorted by path. Skips tool-generated directories
+/// and a teacher's own course in `www/my-course`.
 pub fn files(extensions: &[&str]) -> Vec<&'static File> {
     let read = |path: &str| {
         let bytes = fs::read(Path::new(ROOT).join(path)).expect("the project's files can be read");
@@ -64,12 +66,13 @@ pub fn files(extensions: &[&str]) -> Vec<&'static File> {
     found
 }
 
-/// The code alone: comments and what stands in quotes become blanks, and every line keeps its number.
+/// Replaces the comments and the string and character literals in Rust source with spaces, preserving line
+/// numbers.
 pub fn code_of(rust: &str) -> String {
     blanked(rust, pieces(rust).into_iter().map(|(_, piece)| piece))
 }
 
-/// The comments alone, in the same way.
+/// Replaces everything except the comments in Rust source with spaces, preserving line numbers.
 pub fn comments_of(rust: &str) -> String {
     let comments =
         pieces(rust).into_iter().filter(|(kind, _)| *kind == Kind::Comment).map(|(_, piece)| piece);
@@ -78,16 +81,18 @@ pub fn comments_of(rust: &str) -> String {
     blanked(rust, comments.chain(std::iter::once(rust.len()..rust.len())).map(before))
 }
 
-/// What stands in quotes, with the quotes, each with the place at which it begins.
+/// Returns the string and character literals in Rust source, as (byte offset, literal including its quotes)
+/// pairs.
 pub fn strings_of(rust: &str) -> Vec<(usize, &str)> {
     let strings = pieces(rust).into_iter().filter(|(kind, _)| *kind == Kind::Text);
     strings.map(|(_, piece)| (piece.start, &rust[piece])).collect()
 }
 
-/// The lines that may hold one of the words, in capitals or not, with their numbers. It compares only the first eight bytes
-/// of a word, so a rule must still check each line.
+/// Returns the lines that may contain one of `words`, ignoring ASCII case, with their line numbers. Only the
+/// first eight bytes of each word are compared, so the caller must still check each line.
 pub fn lines_like<'t>(text: &'t str, words: &[&str]) -> Vec<(usize, &'t str)> {
-    // The shift-and algorithm: each byte of a word has a bit, which is set while the text ends with the word up to there.
+    // The shift-and algorithm: each byte of a word has one bit, which is set when the text read so far ends
+    // with the word's prefix up to that byte.
     let (mut masks, mut firsts, mut lasts, mut bits) = ([0_u128; 256], 0_u128, 0_u128, 0);
     for word in words {
         firsts |= 1 << bits;
@@ -123,7 +128,7 @@ enum Kind {
     Text,
 }
 
-/// The text with a blank for each byte of these parts, except for the ends of lines.
+/// Replaces each byte in the ranges `parts` with a space, except for newlines.
 fn blanked(text: &str, parts: impl Iterator<Item = Range<usize>>) -> String {
     let mut kept = text.as_bytes().to_vec();
     let bytes = kept.as_mut_slice();
@@ -138,13 +143,13 @@ fn blanked(text: &str, parts: impl Iterator<Item = Range<usize>>) -> String {
     String::from_utf8(kept).expect("the parts are whole characters")
 }
 
-/// All that is not code, in order.
+/// Returns the kind and byte range of every comment and quoted literal in Rust source, in order.
 fn pieces(rust: &str) -> Vec<(Kind, Range<usize>)> {
     let (bytes, length) = (rust.as_bytes(), rust.len());
     let (mut found, mut at, mut is_in_word) = (Vec::new(), 0, false);
     while at < length {
         let byte = bytes[at];
-        // The `r` at the end of a name opens no raw string.
+        // An `r` at the end of an identifier does not start a raw string.
         let may_be_raw = !is_in_word && matches!(byte, b'b' | b'c' | b'r') && at + 1 < length;
         let may_open =
             matches!(byte, b'/' | b'"' | b'\'') || may_be_raw && matches!(bytes[at + 1], b'r' | b'#' | b'"');
@@ -159,14 +164,15 @@ fn pieces(rust: &str) -> Vec<(Kind, Range<usize>)> {
     found
 }
 
-/// The comment or quoted text that the text starts with, and how far it goes.
+/// Returns the kind and byte length of the comment or quoted literal at the start of `rest`, if there is one.
 fn piece(rest: &str) -> Option<(Kind, usize)> {
     match rest.as_bytes() {
         [b'/', b'/', ..] => Some((Kind::Comment, rest.find('\n').unwrap_or(rest.len()))),
         [b'/', b'*', ..] => Some((Kind::Comment, block_comment(rest))),
         [b'"', inside @ ..] => Some((Kind::Text, 1 + quoted(inside, b'"'))),
         [b'\'', inside @ ..] => {
-            // A quote is a lifetime's unless it closes after one character or one escape.
+            // A single quote starts a lifetime unless it is closed after one character or one escape
+            // sequence.
             let mut two = rest[1..].chars();
             let is_text = two.next() == Some('\\') || two.next() == Some('\'');
             is_text.then(|| (Kind::Text, 1 + quoted(inside, b'\'')))
@@ -175,7 +181,8 @@ fn piece(rest: &str) -> Option<(Kind, usize)> {
     }
 }
 
-/// The length of a quoted text and its closing quote, its opening one being cut off.
+/// Returns the byte length of a literal's contents plus its closing quote. `inside` starts just after the
+/// opening quote.
 fn quoted(inside: &[u8], close: u8) -> usize {
     let (mut at, length) = (0, inside.len());
     while at < length && inside[at] != close {
@@ -184,7 +191,7 @@ fn quoted(inside: &[u8], close: u8) -> usize {
     length.min(at + 1)
 }
 
-/// The length of a raw string, such as `r#"…"#`, at the start of the text.
+/// Returns the byte length of the raw string, such as `r#"…"#`, at the start of `rest`, if there is one.
 fn raw_string(rest: &str) -> Option<usize> {
     let prefix = ["br", "cr", "r"].into_iter().find(|prefix| rest.starts_with(prefix))?;
     let hashes = rest[prefix.len()..].bytes().take_while(|&byte| byte == b'#').count();
@@ -194,7 +201,7 @@ fn raw_string(rest: &str) -> Option<usize> {
     Some(open + 1 + inside.find(&close).map_or(inside.len(), |place| place + close.len()))
 }
 
-/// The length of a block comment, which may hold others.
+/// Returns the byte length of the block comment at the start of `rest`, including nested comments.
 fn block_comment(rest: &str) -> usize {
     let mut depth = 0_usize;
     let mut place = 0;

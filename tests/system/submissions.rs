@@ -1,4 +1,5 @@
-//! Submit as the page drives it: the verdict, the failure's picture, and the run that stays while the text is edited.
+//! Tests submitting a challenge solution as the page does: the verdict, the diagram of a failure, and keeping
+//! the failing run while the program is edited.
 
 use lightcone::app::instrument::InstrumentMsg;
 use lightcone::app::submission::{self, Standing, SubmissionView};
@@ -16,7 +17,7 @@ fn text(name: &str) -> String {
         .expect(name)
 }
 
-/// The sandbox, in which a text of `tests/challenges` was typed.
+/// Returns a sandbox session that runs the program `name` from `tests/challenges`.
 fn typed(name: &str) -> Model {
     let mut model = Model::new(&sandbox::SCENE);
     model.run_program(&text(name), false);
@@ -33,12 +34,13 @@ fn view(model: &Model) -> SubmissionView {
     submission::view(model).expect("the text has a workload")
 }
 
-/// The texts of a class of figures.
+/// Draws the current diagram at `size` and returns the text of the elements with the given class.
 fn drawn(model: &Model, size: (f64, f64), class: &str) -> Vec<String> {
     texts(&shown(model, size).drawing, class).into_iter().map(|it| it.0).collect()
 }
 
-/// The client and the words of each call that the picture's twin blames.
+/// Returns the client name and description of each call that the diagram's text alternative blames for the
+/// failure.
 fn at_fault(model: &Model) -> Vec<(String, String)> {
     let rows = shown(model, DESKTOP).twin.rows.into_iter().filter(|row| !row[4].is_empty());
     rows.map(|row| (row[0].clone(), row[1].clone())).collect()
@@ -48,7 +50,7 @@ fn at_fault(model: &Model) -> Vec<(String, String)> {
 fn typing_plays_run_one_with_a_bar_for_each_call_and_each_client_beside_its_node() {
     let mut model = typed("register/right");
     assert_eq!((view(&model).standing, view(&model).is_other_run), (Standing::Open, false));
-    // Three calls a client, and then the read and the change that each is owed.
+    // Each client makes three calls, followed by the read and the write that must be answered for liveness.
     assert_eq!(shown(&model, DESKTOP).twin.rows.len(), 15);
     assert_eq!(drawn(&model, DESKTOP, "bar").len(), 15);
     let lanes: Vec<&str> = model.view.lanes.iter().map(|node| model.shown_name(*node)).collect();
@@ -124,7 +126,7 @@ fn the_failing_run_stays_and_says_whether_an_edit_survives_it() {
     model.run_program(&(text("once/wrong-table-in-memory") + "// no mend\n"), false);
     assert!(view(&model).says.contains("still fails run "), "{:?}", view(&model));
     assert_eq!(at_fault(&model), blamed);
-    // A stored session has the run, and not the submission.
+    // A saved session contains the failing run, but not the submission.
     for mut model in [restore(&save(&model)).expect("it was saved"), model] {
         model.run_program(&text("once/right"), false);
         assert_eq!((view(&model).standing, screen::caption(&model).is_failure), (Standing::Survives, false));

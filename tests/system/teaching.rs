@@ -1,4 +1,5 @@
-//! Lessons as worksheets and keys, and the table from topics and chapters to lessons.
+//! Tests printing lessons as worksheets and answer keys, and the planning table that maps topics and book
+//! chapters to lessons.
 
 use std::fmt::Write;
 
@@ -31,7 +32,8 @@ fn every_lesson_stands_in_one_row_of_the_table() {
     assert_eq!(planning::rows(TOPICS).count(), lines.count());
 }
 
-/// `tests/browser/teach.test.mjs` compares the page's table with this file.
+/// Checks the planning table against a golden file, which `tests/browser/teach.test.mjs` also compares with
+/// the page.
 #[test]
 fn the_table_has_the_minutes_of_each_topic() {
     let mut table = String::new();
@@ -45,7 +47,7 @@ fn the_table_has_the_minutes_of_each_topic() {
 
 #[test]
 fn a_worksheet_shows_the_moment_of_the_question_and_a_key_that_of_the_answer() {
-    // The question is asked in the view of the ground, which has not seen the burn.
+    // The question uses the view of the ground station, which has not seen the thruster burn.
     let burns = |step, print| printed("thruster", step, print).picture.contains("pictogram flame");
     assert_eq!([burns("silence", Print::Worksheet), burns("silence", Print::Key)], [false, true]);
     let count = |print| printed("released/thruster", "write-order", print).tally[0].1.clone();
@@ -118,7 +120,7 @@ fn a_figure_of_an_own_lesson_has_its_stamps_and_numbers_in_the_key_alone() {
 fn perth_shows_an_alarm_only_for_the_causes_that_fool_it() {
     let lesson = std::fs::read_to_string(lesson_path("frozen/telemetry")).expect("a lesson");
     let step = lesson.split("\n## ").find(|step| step.contains("{#both-stations}")).expect("the step");
-    // Only Perth's lane, which also has Perth's alarms about satellites that are not drawn.
+    // Show Perth as the only station. Its lane also has alarms about satellites that are not drawn.
     let run = step.split("```").nth(1).expect("a run block").lines();
     let view: Vec<_> =
         run.filter(|line| ["only", "window", "without"].iter().any(|key| line.starts_with(key))).collect();

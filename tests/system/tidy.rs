@@ -1,6 +1,7 @@
-//! House rules that no compiler knows, held against the sources.
+//! Checks the source files against project conventions that the compiler does not enforce.
 //!
-//! Each rule is a function from a file to sentences, and has a canary: a made-up file that breaks it.
+//! Each rule is a function from a file to a list of violations. Each also has a canary: a synthetic file that
+//! violates the rule.
 
 mod phrases;
 mod styles;
@@ -13,13 +14,13 @@ use std::process::Command;
 use crate::source::{File, code_of, comments_of, files, lines_like};
 use phrases::{NO_PROSE, phrases};
 
-/// Lines that a file may have. What grows beyond is two things, and reads better as two files.
+/// Maximum number of lines in a source file. A longer file usually covers two topics and should be split.
 const MAX_LINES: usize = 600;
 
-/// Files that may be longer, each with its own bar and the reason.
+/// Files that may exceed `MAX_LINES`, as (path, line limit, reason).
 const LONG: [(&str, usize, &str); 0] = [];
 
-/// Extensions of the files that people write.
+/// Extensions of the source, documentation and configuration files to check.
 const WRITTEN: &[&str] = &["rs", "toml", "md", "html", "css", "js", "mjs", "json", "svg", "lock", ""];
 
 #[test]
@@ -47,7 +48,7 @@ fn the_top_level_holds_what_is_agreed_and_no_more() {
         "xtask",
     ];
     let root = env!("CARGO_MANIFEST_DIR");
-    // The manual's examples write their results here, so only what git tracks counts.
+    // The manual's examples write their output to the repository root, so only files tracked by git count.
     let is_tracked = |name: &str| {
         let listed = Command::new("git").args(["ls-files", "--", name]).current_dir(root).output();
         listed.is_ok_and(|listed| !listed.stdout.is_empty())
@@ -181,7 +182,7 @@ fn canaries_are_caught() {
     assert_eq!(orphans(&sources.each_ref(), "path = \"benches/x.rs\""), ["src/a/c.rs", "benches/y.rs"]);
 }
 
-/// Applies a rule to all files.
+/// Asserts that none of `files` violates `rule`.
 fn hold(files: &[&File], rule: fn(&File) -> Vec<String>) {
     let broken: Vec<String> = files
         .iter()
@@ -190,7 +191,7 @@ fn hold(files: &[&File], rule: fn(&File) -> Vec<String>) {
     assert!(broken.is_empty(), "\n{}\n", broken.join("\n"));
 }
 
-/// Applies a rule to a made-up file, and wants this many sentences.
+/// Applies `rule` to a synthetic file and asserts that it reports exactly `wanted` violations.
 fn check(rule: fn(&File) -> Vec<String>, path: &str, text: &str, wanted: usize) {
     let found = rule(&File { path: path.into(), text: text.into() });
     assert_eq!(found.len(), wanted, "{path}: {text}: {found:?}");
@@ -207,12 +208,13 @@ fn panics(file: &File) -> Vec<String> {
     }
     let code = code_of(&file.text);
     let bans = [".unwrap()", ".expect(", "panic!", "unreachable!"];
-    // Where a test module stands in the same file, it is last, and may assert.
+    // An inline test module comes last in its file, and is allowed to panic.
     let code = code.split("#[cfg(test)]").next().unwrap_or_default();
     lines_with(code, &bans, "may panic")
 }
 
-/// The page's content policy would block them; `style:name=…` goes through the object model, which it allows.
+/// Reports inline style attributes, which the page's content security policy would block. `style:name=…` is
+/// allowed, because it uses the CSS object model.
 fn inline_styles(file: &File) -> Vec<String> {
     if !file.path.starts_with("src/web") && !file.path.starts_with("www/") {
         return Vec::new();
@@ -224,11 +226,12 @@ const SWEEP: &str = concat!("#[ig", "nore = \"a sweep: slow, so CI runs it after
 
 fn leftovers(file: &File) -> Vec<String> {
     let bans = [concat!("TO", "DO"), concat!("FIX", "ME"), concat!("to", "do!"), concat!("#[ig", "nore")];
-    // The lock of npm lists checksums, in which any four letters may occur.
+    // npm's lock file contains checksums, in which any four letters may occur.
     if file.path.ends_with("package-lock.json") {
         return Vec::new();
     }
-    // A unit test with this mark is no leftover: the part `sweeps` of the checks runs it.
+    // A unit test ignored with the `SWEEP` attribute is not unfinished work: the `sweeps` part of the checks
+    // runs it.
     lines_with(&file.text.replace(SWEEP, ""), &bans, "is left undone")
 }
 
@@ -239,7 +242,7 @@ fn length(file: &File) -> Vec<String> {
 }
 
 fn places(file: &File) -> Vec<String> {
-    // Cargo itself writes its registry's address into its lock.
+    // Cargo itself writes the registry's address into its lock file.
     if file.path.ends_with("Cargo.lock") {
         return Vec::new();
     }
@@ -256,10 +259,11 @@ fn places(file: &File) -> Vec<String> {
     lines_with(&file.text, &bans, "names a place")
 }
 
-/// The variable that chooses the size of the tests, as a string of Rust.
+/// The name of the environment variable that selects the size of the tests, as a quoted Rust string literal.
 const SIZE: &str = concat!("\"LIGHTCONE", "_ALL\"");
 
-/// Finds reads of the variable. Where its name is followed by a value, it is being set, which is allowed.
+/// Reports reads of the test-size environment variable outside `tests/sweeps/size.rs`. If the name is
+/// followed by a value, the variable is being set, which is allowed.
 fn size_readers(file: &File) -> Vec<String> {
     if file.path == "tests/sweeps/size.rs" {
         return Vec::new();
@@ -269,15 +273,15 @@ fn size_readers(file: &File) -> Vec<String> {
     found.map(|(at, _)| format!("line {at}: reads {SIZE}: call `is_all` of tests/sweeps/size.rs")).collect()
 }
 
-/// One sentence for each line that holds something banned.
+/// Returns an error message, ending in `what`, for each line that contains one of the strings in `bans`.
 fn lines_with(text: &str, bans: &[&str], what: &str) -> Vec<String> {
     let ban_in = |line: &str| bans.iter().find(|ban| line.contains(*ban));
     let found = lines_like(text, bans).into_iter().filter_map(|(at, line)| Some((at, ban_in(line)?)));
     found.map(|(at, found)| format!("line {at}: `{found}` {what}")).collect()
 }
 
-/// American spellings and ours. The flag says that the word is also one of CSS or of the browser's interfaces, so
-/// that it is looked for in prose only.
+/// Spellings to enforce, as (American, British, prose only). The flag is set for words that CSS or browser
+/// APIs also use, which are therefore not checked in code.
 const SPELLINGS: [(&str, &str, bool); 16] = [
     ("behavior", "behaviour", false),
     ("neighbor", "neighbour", false),
@@ -298,7 +302,7 @@ const SPELLINGS: [(&str, &str, bool); 16] = [
 ];
 
 fn spelling(file: &File) -> Vec<String> {
-    // This file names the words it looks for.
+    // This file has to contain the American spellings that it searches for.
     if file.path == "tests/system/tidy.rs" {
         return Vec::new();
     }
@@ -306,7 +310,7 @@ fn spelling(file: &File) -> Vec<String> {
     if lines_like(&file.text, &americans).is_empty() {
         return Vec::new();
     }
-    // A name is no colour.
+    // Exempt the author's surname, which is spelt like the American colour.
     let prose = prose(file).replace("J. Gray", "");
     let text = if file.path.ends_with(".rs") { &file.text } else { &prose };
     let mut found = Vec::new();
@@ -322,14 +326,15 @@ fn spelling(file: &File) -> Vec<String> {
     found
 }
 
-/// Words that stand as words: not parts of names such as `text-color` or `set_color`, of calls or of paths.
+/// Returns the standalone words of `text`, skipping parts of calls, paths and names such as `text-color` or
+/// `set_color`.
 fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|c: char| c.is_whitespace() || ",;!?\"'`*[]{}<>|".contains(c))
         .map(|word| word.trim_start_matches('(').trim_end_matches([')', '.', ':']))
         .filter(|word| word.chars().all(char::is_alphabetic))
 }
 
-/// What people read as sentences: comments and documents, without the code inside them.
+/// Extracts the prose of a file: its comments or document text, without embedded code.
 fn prose(file: &File) -> String {
     let text = file.text.as_str();
     let bare = |line: &str| line.trim_start().trim_start_matches(['/', '!', '*']).to_owned();
@@ -345,12 +350,12 @@ fn prose(file: &File) -> String {
     without(&without(&without(&text, "```", "```"), "`", "`"), "](", ")")
 }
 
-/// The text between each `open` and `close`.
+/// Returns the text between each pair of `open` and `close` delimiters, joined by newlines.
 fn every_second(text: &str, open: &str, close: &str) -> String {
     text.split(open).skip(1).filter_map(|part| part.split(close).next()).collect::<Vec<_>>().join("\n")
 }
 
-/// The text outside each `open` and `close`.
+/// Removes every section of `text` delimited by `open` and `close`.
 fn without(text: &str, open: &str, close: &str) -> String {
     let mut parts = text.split(open);
     let mut kept = parts.next().unwrap_or_default().to_owned();
@@ -362,7 +367,7 @@ fn without(text: &str, open: &str, close: &str) -> String {
     kept
 }
 
-/// Files that no `mod` line and no manifest makes part of a crate.
+/// Returns the paths of Rust files that are neither crate roots nor included by a `mod` declaration.
 fn orphans(files: &[&File], manifest: &str) -> Vec<String> {
     let declared: BTreeSet<String> = files.iter().copied().flat_map(declarations).collect();
     files
@@ -373,11 +378,12 @@ fn orphans(files: &[&File], manifest: &str) -> Vec<String> {
         .collect()
 }
 
-/// Where the modules that a file declares may be.
+/// Returns the candidate paths of the modules that `file` declares.
 fn declarations(file: &File) -> Vec<String> {
     let (folder, name) = file.path.rsplit_once('/').unwrap_or(("", &file.path));
     let stem = name.trim_end_matches(".rs");
-    // A crate's root and a `mod.rs` look beside themselves, other files in the folder of their name.
+    // The submodules of a crate root or `mod.rs` are in the same folder. Those of any other file are in the
+    // folder named after it.
     let mut folders = vec![format!("{folder}/{stem}")];
     if ["lib", "main", "mod"].contains(&stem) || ["tests", "benches"].contains(&folder) {
         folders.push(folder.to_owned());
@@ -387,7 +393,7 @@ fn declarations(file: &File) -> Vec<String> {
     let named = |end: &'static str| {
         lines.iter().filter_map(move |(_, line)| Some(line.trim().strip_suffix(end)?.rsplit_once("mod ")?.1))
     };
-    // `mod common { mod bare; }` looks one folder further.
+    // An inline module, as in `mod common { mod bare; }`, adds one folder level.
     let inline: Vec<String> =
         named(" {").flat_map(|name| folders.iter().map(move |it| format!("{it}/{name}"))).collect();
     folders.extend(inline);
@@ -405,7 +411,8 @@ fn declarations(file: &File) -> Vec<String> {
     names.into_iter().flat_map(places).chain(by_path.map(|path| joined(folder, path))).collect()
 }
 
-/// `../common/a.rs` seen from `benches/peers` is `benches/common/a.rs`.
+/// Resolves `path` relative to `folder`. For example, `../common/a.rs` from `benches/peers` gives
+/// `benches/common/a.rs`.
 fn joined(folder: &str, path: &str) -> String {
     let mut parts: Vec<&str> = folder.split('/').collect();
     for part in path.split('/') {
@@ -418,7 +425,7 @@ fn joined(folder: &str, path: &str) -> String {
     parts.join("/")
 }
 
-/// Whether a file is the root of a crate: cargo finds some by their places, and the manifest names others.
+/// Returns whether a file is a crate root, either by its location or because the manifest names it.
 fn is_root(path: &str, manifest: &str) -> bool {
     let (folder, name) = path.rsplit_once('/').unwrap_or(("", path));
     ["lib.rs", "main.rs", "build.rs"].contains(&name)

@@ -1,5 +1,6 @@
-//! The verdicts of the search of orders on endless runs, several timers and its own limits: in the search, on the board, in
-//! the linter and on the command line. `tests/sweeps/proofs.rs` holds it against an enumeration.
+//! Tests the exhaustive solver's verdicts for infinite runs, multiple timers and its own limits, as they
+//! appear in the search, on the board, in the linter and in the CLI. `tests/sweeps/proofs.rs` compares the
+//! solver with a brute-force enumeration.
 
 mod limits;
 mod referee;
@@ -40,7 +41,7 @@ fn with(text: &str, old: &str, new: &str) -> String {
     text.replace(old, new)
 }
 
-/// Two nodes, of which the first runs `start` and `timer`, and a check.
+/// Builds a two-node program from handler bodies and a check function. Only the first node runs `start`.
 fn program(start: &str, timer: &str, message: &str, check: &str) -> String {
     format!(
         "// nodes: A, B\n#[derive(Clone, Copy)]\nenum Message {{ Hi }}\n#[derive(Default)]\nstruct Node {{ n: u8, now: u64 }}\n\
@@ -59,7 +60,7 @@ const TICK: &str = "net.timer(\"tick\", 100);";
 fn at_end_is_judged_on_endless_runs_and_beyond_a_spent_budget() {
     let echo = "net.send(from, Message::Hi);";
     let (flip, twice) = (format!("self.n = 1 - self.n; {TICK}"), format!("{HI} {HI}"));
-    // The program, the budget, and the length of the lap.
+    // Each case is (program, move budget, length of the repeating cycle or 0 if the run halts).
     let broken = [
         (LAMP.to_owned(), "", 1),
         (RETRY.to_owned(), "lose 1, ring 3", 2),
@@ -79,7 +80,7 @@ fn at_end_is_judged_on_endless_runs_and_beyond_a_spent_budget() {
         let close = if lap > 0 { Close::Lap(lap) } else { Close::Halt };
         assert_eq!((run.close, played.close()), (close, close), "{text}");
         assert_eq!(played.engine().halt().map(|(_, halt)| halt.claim), Some("at-end"), "{text}");
-        // Its link ends in the same failure.
+        // A link to the run reproduces the same failure.
         let link = Link { spec: played.run(), ..Game::bare(&start).link() }.write();
         let mut engine = Link::parse(&link).expect("a link").spec.start();
         while engine.step().is_ok() {}
@@ -97,7 +98,7 @@ fn right_programs_with_heartbeats_and_retries_are_proved() {
     let answers = with(RETRY, "if !self.seen {", "{");
     says(&answers, "lose 2", &["Proved", "8 timers, 2 lost messages", "a limit that the search set itself"]);
     says(DETECTOR, "lose 1, ring 4", &["Proved", "4 timers"]);
-    // A timer that ends an exchange gets its turn, although a message always waits.
+    // The timer that ends the exchange eventually fires, even though a message is always pending.
     let until_tick = "if self.n == 0 { net.send(from, Message::Hi); }";
     says(
         &program(&format!("{HI} net.timer(\"stop\", 950);"), "self.n = 1;", until_tick, ENDS_AT_ONE),
@@ -115,7 +116,7 @@ fn a_run_that_never_repeats_is_followed_and_the_verdict_says_so() {
     says(&counting(0), "ring 2", &["Broken by a run of 30 moves", "fails when its time is up"]);
     let flipping = with(&counting(0), "self.now += 1;", "self.now += 1; self.n = 1 - self.n;");
     says(&flipping, "ring 2", &["Undecided, because “at_end” holds only at times", "; try "]);
-    // It takes longer than the plain run, but comes true.
+    // The condition eventually holds, although later than the default run would end.
     let slow = with(&counting(0), "self.now += 1;", "self.now += 1; self.n = (self.now > 300) as u8;");
     says(&slow, "ring 2", &["Proved"]);
     let busy = "net.send(0, Message::Hi);";
@@ -127,7 +128,7 @@ fn a_run_that_never_repeats_is_followed_and_the_verdict_says_so() {
 fn a_failure_beyond_the_boards_last_move_is_played() {
     let counting = program(TICK, &format!("self.n += 1; {TICK}"), "", "");
     says(&counting, "", &["Proved only for runs with at most 8 timers", "overflows after 256 timeouts"]);
-    // Now the plain run lasts long enough.
+    // With `ends: 30 s`, the default run lasts long enough to overflow.
     let start = board(&format!("// ends: 30 s\n{counting}"), "");
     let Verdict::BreakableLater(run) = search(&start).0 else { panic!("no overflow") };
     assert_eq!((run.length(), run.close), (256, Close::Halt));
@@ -144,7 +145,7 @@ fn several_timers_of_a_node_ring_in_the_orders_that_time_allows() {
     let last_wins = "self.n = if name == \"long\" { 1 } else { 0 };";
     let together = "net.timer(\"long\", 900); net.timer(\"short\", 300);";
     says(&program(together, last_wins, "", ENDS_AT_ONE), "", &["Proved"]);
-    // On the board the answer comes after 200 ms. After 600 ms, `short` would ring last.
+    // On the board the reply arrives after 200 ms. If it took 600 ms, `short` would fire last.
     let on_answer = "if net.me == 1 { net.send(0, Message::Hi); } else { net.timer(\"short\", 300); }";
     let overtaking = "if name == \"long\" && self.now == 1 { self.n = 2; } self.now = 0;";
     let on_answer = with(on_answer, "else {", "else { self.now = 1;");
@@ -212,7 +213,7 @@ fn a_cure_that_only_ticks_is_a_warning_and_plays_its_lap() {
     again.resume(&game.write()).expect("its own address");
     assert_eq!(again.caption(), caption);
 
-    // The player's own order ends in the lap too, and Undo leads out of it.
+    // Playing the moves manually also ends in the cycle, and Undo leaves it.
     game.update(GameMsg::Start);
     Move::read("d0.1.1-d0.1.0").into_iter().flatten().for_each(|made| drop(game.update(GameMsg::Play(made))));
     settle(&mut game);

@@ -1,6 +1,7 @@
-//! Texts with a workload: the verdicts on the solutions in `tests/challenges`, and what a submission promises of its runs.
+//! Tests programs that declare a workload: the verdicts on the solutions in `tests/challenges`, and the
+//! guarantees about a submission's runs.
 //!
-//! Whole passes and other seeds are in `tests/sweeps/challenges.rs`.
+//! Complete passing submissions and other seeds are tested in `tests/sweeps/challenges.rs`.
 
 mod manual;
 mod runs;
@@ -19,7 +20,7 @@ fn text(workload: &str, name: &str) -> String {
     std::fs::read_to_string(format!("tests/challenges/{workload}/{name}.txt")).expect("a solution")
 }
 
-/// The names of a workload's wrong solutions.
+/// Returns the sorted names of the deliberately incorrect solutions for `workload`.
 fn wrong(workload: &str) -> Vec<String> {
     let files = std::fs::read_dir(format!("tests/challenges/{workload}")).expect("a folder");
     let names = files.map(|file| file.expect("a file").file_name().to_string_lossy().replace(".txt", ""));
@@ -46,7 +47,8 @@ fn failure(base: &RunSpec) -> Failure {
     }
 }
 
-/// Submits each wrong solution of a workload. A failing run must replay from its link, and the right text must survive it.
+/// Submits each incorrect solution of the workload `name` and compares the results with a golden file. Each
+/// failing run must replay from its link, and the correct solution must pass that run.
 fn verdicts(name: &str) {
     let right = text(name, "right");
     let mut told = format!("right: {}\n", challenge::score(&spec(&right)).with_bytes());

@@ -1,5 +1,5 @@
-//! Several runs side by side: kept in the link and in the session, taken back, and seen by a node that may not be able to
-//! tell them apart.
+//! Tests the comparison of several runs: storing it in links and sessions, undoing it, and viewing it from a
+//! node that may be unable to distinguish the runs.
 
 use std::collections::BTreeMap;
 
@@ -22,7 +22,8 @@ fn names(model: &Model) -> Vec<&str> {
     model.others().iter().map(lightcone::app::ComparedRun::name).collect()
 }
 
-/// A scene with chance in it, after so many turns.
+/// Returns a session of the `telemetry` scene after 40 turns, with an unreliable network so that the seed
+/// matters.
 fn telemetry() -> Model {
     let mut model = Model::new(scenes::find("telemetry").expect("it exists"));
     model.update(Msg::Assume("reliable".to_owned(), false));
@@ -30,7 +31,8 @@ fn telemetry() -> Model {
     model
 }
 
-/// The first scene, whose second branch crashes Bob, beside the first branch and another seed.
+/// Returns a session of the `crossed-letters` scene on a branch that crashes Bob. The branch is compared with
+/// the original branch and with seed 8.
 fn branch_and_seed() -> Model {
     let mut model = letters();
     steps(&mut model, 8);
@@ -78,7 +80,7 @@ fn comparing_is_taken_back_and_done_again_step_by_step() {
     assert_eq!(undo(ViewMsg::Redo).0, ["branch 1"]);
     assert_eq!(undo(ViewMsg::Redo).0, ["branch 1", "seed 8"]);
     assert_eq!(model.link().write(), before, "and nothing was forgotten on the way");
-    // A run that came back stands where the present one stands.
+    // A compared run restored by redo follows the current run's time.
     let now = model.engine().now();
     assert!(model.others().iter().all(|other| other.engine().now() <= now));
     assert_eq!(screen::comparison(&model, 0).expect("it is there").name, "branch 1");
@@ -111,7 +113,7 @@ fn the_next_seeds_make_six_worlds() {
     with(&mut model, CompareTarget::Seeds);
     let expected: Vec<String> = (1..=5).map(|on| format!("seed {}", own + on)).collect();
     assert_eq!(names(&model), expected);
-    // Each is the run of that seed by itself, as far as the present instant.
+    // Each compared run matches a standalone run of its seed up to the current time.
     for (other, seed) in model.others().iter().zip(own + 1..) {
         let mut spec = model.spec();
         spec.seed = lightcone::base::Seed(seed);
@@ -120,7 +122,7 @@ fn the_next_seeds_make_six_worlds() {
         assert_eq!(other.trace().len(), alone.trace().len(), "seed {seed}");
     }
     let worlds = screen::side_by_side(&model);
-    // What is marked here as lacking elsewhere does lack there, told by names and labels alone.
+    // An event marked as missing from other runs has a label and a description that identify those runs.
     let mut marked = 0;
     for event in model.trace().events() {
         let Some(differs) = worlds.here(event) else { continue };
@@ -152,7 +154,8 @@ fn the_choices_of_a_dial_stand_side_by_side() {
     }
 }
 
-/// A node's own history, without a look at how runs are compared: what a program could log.
+/// Returns the serialised local history of `node`: everything that its program could have logged. This is
+/// independent of the comparison code under test.
 fn history(trace: &Trace, node: NodeId) -> Vec<u8> {
     scenes::history::local_history(trace, node, Some(EventId(trace.len() as u32)))
 }
@@ -176,7 +179,7 @@ fn a_node_cannot_tell_runs_apart_exactly_where_its_histories_are_the_same_bytes(
                 assert_eq!(view.counts == [0; 3], is_same, "{case}");
                 let worlds = screen::side_by_side(&model);
                 assert_eq!(worlds.apart_there(place).is_none() && view.first[0].is_none(), is_same, "{case}");
-                // Nothing is marked that the node did not notice itself.
+                // Only events that the node itself observed are marked.
                 let marked = other.trace().events().filter(|event| worlds.there(place, *event).is_some());
                 let kinds = |event: EventId| (other.trace().node(event), other.trace().kind(event));
                 let unnoticed = [EventKind::Crash, EventKind::Pause, EventKind::Resume];
@@ -218,13 +221,13 @@ fn a_node_that_looks_at_several_runs_has_its_own_lane_and_its_own_clock() {
     let g2 = model.view.lanes[0];
     let stranger = NodeId::first(model.trace().nodes()).find(|node| !model.view.lanes.contains(node));
     let stranger = stranger.expect("the scene does not show every lane");
-    // Alone: its lane comes to those that were chosen.
+    // Without a comparison, the observer's lane is added to the selected lanes.
     model.update(Msg::ViewAs(ViewAs::Node(stranger, Sight::Saw)));
     assert_eq!(model.view.drawn_lanes()[0], stranger);
     assert_eq!(model.view.drawn_lanes().len(), model.view.lanes.len() + 1);
     assert_eq!(screen::events(&model, 0, 1_000).all, screen::visible_count(&model), "the table has it too");
     model.update(Msg::ViewAs(ViewAs::Outside));
-    // Side by side: nothing but its lane, by its own clock, in each run.
+    // In a comparison, each run shows only the observer's lane, on the axis of its wall clock.
     with(&mut model, CompareTarget::Seeds);
     assert_eq!(model.view.axis, Axis::Causal);
     model.update(Msg::ViewAs(ViewAs::Node(g2, Sight::Saw)));

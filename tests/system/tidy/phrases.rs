@@ -1,4 +1,5 @@
-//! The rule that what a learner reads stands in the catalogue, and its exceptions. `src/words/lib.rs` says what stays outside.
+//! The rule that text shown to learners belongs in the translation catalogue, and its exceptions.
+//! `src/words/lib.rs` describes which strings stay outside the catalogue.
 
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
@@ -6,15 +7,15 @@ use std::sync::LazyLock;
 use super::without;
 use crate::source::{File, files, strings_of};
 
-/// What makes the page.
+/// Directories of the packages that make up the user interface.
 const PAGE: [&str; 3] = ["src/diagram", "src/app", "src/web"];
 
-/// What hands sentences to the page.
+/// Lower-level directories whose code supplies text to the user interface.
 const BELOW: [&str; 6] =
     ["src/analysis", "src/course/explore", "src/engine", "src/exercises", "src/faults", "src/judge"];
 
-/// Files among these that no learner reads from: laws that tests hold, a digest, and the readers of `www/matrix.txt`
-/// and of a lesson's `picture` line.
+/// Files that are exempt because learners never see their strings: invariants checked by tests, a state
+/// digest, and the parsers of `www/matrix.txt` and of a lesson's `picture` line.
 const UNREAD: [&str; 5] = [
     "src/analysis/instrument.rs",
     "src/diagram/instruments/clocks/settings.rs",
@@ -23,7 +24,8 @@ const UNREAD: [&str; 5] = [
     "src/course/explore/rows.rs",
 ];
 
-/// Below the page, what follows one of these is an assertion, Rust, the name of a draw, or part of a trace.
+/// Code fragments that exempt the string literal after them from translation in the lower-level packages.
+/// Such a string is an assertion message, Rust source, the name of a random stream, or part of a trace.
 const BEFORE_CODE: [&str; 9] = [
     "panic!(",
     "unreachable!(",
@@ -36,9 +38,9 @@ const BEFORE_CODE: [&str; 9] = [
     "Release { effect:",
 ];
 
-/// Strings that look like phrases and are not translated, by their file and how they begin.
+/// Strings that look like prose but are not translated, as (file path, start of the string).
 pub const NO_PROSE: &[(&str, &str)] = &[
-    // The notations of figures, logs and searches, and examples of them.
+    // The syntax of figures, logs and search queries, and examples of it.
     ("src/app/sketch.rs", "lanes {}"),
     ("src/app/legacy/sketch/stroke.rs", "{} does"),
     ("src/app/legacy/sketch/stroke.rs", "wait {more}"),
@@ -49,7 +51,7 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     ("src/analysis/lettered.rs", "last inside cut"),
     ("src/analysis/lettered.rs", "empty cut"),
     ("src/web/session/dialogs/log.rs", "alice {"),
-    // A line of a lesson's file, and a diagnostic of one.
+    // Lines of a lesson file, and a diagnostic about one.
     ("src/web/session/lab/setup/names.rs", "scene: {}"),
     ("src/app/lesson/problem_file.rs", "ask: {ask}"),
     ("src/app/lesson/problem_file.rs", "# {title}"),
@@ -82,9 +84,9 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     ("src/web/kit/dom/focus.rs", ":is(button, input"),
     ("src/web/shell/host_page/height.rs", ".playground, .sketch"),
     ("src/web/shell/host_page/height.rs", ".say, .program"),
-    // Read by tests alone.
+    // Read only by tests.
     ("src/diagram/parts.rs", "; COVERED by"),
-    // What a fault calls its effect.
+    // Names of fault effects.
     ("src/diagram/instruments/history/calls/traffic.rs", "held back"),
     ("src/diagram/instruments/history/calls/traffic.rs", "node down"),
     ("src/diagram/overlays/fault_signs.rs", "rate limit"),
@@ -109,19 +111,19 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     ("src/analysis/history.rs", "write {key}"),
     ("src/analysis/history.rs", "append {key}"),
     ("src/analysis/history.rs", "cas {key}"),
-    // The headings of opening comments, a unit, and rustc's words.
+    // Headings of module comments, a unit, and rustc's messages.
     ("src/engine/base/doc.rs", "What it does"),
     ("src/engine/base/doc.rs", "The assumption it breaks"),
     ("src/engine/base/doc.rs", "What to look for"),
     ("src/engine/sim/dial.rs", "{value} ppm"),
     ("src/judge/clocks/runs.rs", "add with overflow"),
     ("src/judge/lib.rs", "assign to"),
-    // Rust that the sandbox demands.
+    // Rust declarations that the sandbox requires.
     ("src/judge/sandbox/protocol.rs", "fn "),
     ("src/judge/sandbox/protocol.rs", "struct "),
     ("src/judge/sandbox/protocol.rs", "{TYPES}"),
     ("src/judge/sandbox/traitor.rs", "struct "),
-    // Errors for callers of the library and for readers of files, and assertions of several lines.
+    // Errors for library callers and file parsers, and multi-line assertions.
     ("src/engine/clocks/hybrid.rs", "the stamp is"),
     ("src/engine/clocks/hybrid.rs", "one of the two clocks"),
     ("src/engine/clocks/physical.rs", "a clock's"),
@@ -141,16 +143,17 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     ("src/web/kit/keys.rs", "button,"),
 ];
 
-/// A phrase in the source is one that no translation reaches. A single word passes, since it looks like an id.
+/// Reports hard-coded phrases in user-facing code, which cannot be translated. Single words are allowed,
+/// because they look like ids.
 pub fn phrases(file: &File) -> Vec<String> {
     let is_below = BELOW.iter().any(|it| file.path.starts_with(it)) && !UNREAD.contains(&file.path.as_str());
     let is_shown = is_below || PAGE.iter().any(|it| file.path.starts_with(it));
-    // The script class answers programmers, not learners.
+    // The scripting API is exempt, because its messages are for programmers and not for learners.
     let is_shown = is_shown && !UNREAD.contains(&file.path.as_str());
     if !is_shown || file.path.contains("/tests") || file.path.starts_with("src/web/session/exports/script") {
         return Vec::new();
     }
-    // Where a test module stands in the same file, it is last.
+    // An inline test module comes last in its file.
     let text = file.text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
     let found = strings_of(text).into_iter().filter(|(at, quoted)| {
         let inside = quoted.trim_matches('"');
@@ -172,7 +175,8 @@ pub fn phrases(file: &File) -> Vec<String> {
         .collect()
 }
 
-/// Whether a word stands beside another or beside a hole. Units such as `ms` are too short to count.
+/// Returns whether `text` has a word next to another word or to a format placeholder. Units such as `ms` are
+/// too short to count.
 fn is_phrase(text: &str) -> bool {
     if !text.contains(' ') {
         return false;
@@ -186,7 +190,7 @@ fn is_phrase(text: &str) -> bool {
     parts.windows(2).any(|two| is_pair(two[0], two[1]) || is_pair(two[1], two[0]))
 }
 
-/// Whether every word is a class that the style sheets know.
+/// Returns whether every word of `text` is a CSS class in the project's style sheets.
 fn is_classes(text: &str) -> bool {
     static CLASSES: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
         let css: String = files(&["css"]).iter().map(|it| without(&it.text, "/*", "*/")).collect();

@@ -1,4 +1,4 @@
-//! Declarations that Safari 17.5 ignores stand behind one that it knows.
+//! Checks that CSS declarations which Safari 17.5 ignores are preceded by a fallback that it supports.
 
 use super::{check, hold};
 use crate::source::{File, files};

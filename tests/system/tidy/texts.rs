@@ -1,10 +1,11 @@
-//! The files of texts against the code that names them. The compiler checks only that a compiled-in name exists.
+//! Checks the string catalogues against the code that uses their keys. The compiler checks only that a
+//! compiled-in key exists.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::source::{File, files, strings_of};
 
-/// The page's texts, which are loaded at run time.
+/// Path of the page's string catalogue, which is loaded at run time.
 const PAGE_TEXTS: &str = "www/words/en.txt";
 
 #[test]
@@ -68,13 +69,14 @@ fn mistakes(files: &[&File]) -> Vec<String> {
     found
 }
 
-/// The folder whose code uses a file of texts.
+/// Returns the folder whose code uses the string catalogue `file`, or `None` if the file is not a catalogue.
 fn user_of(file: &File) -> Option<&str> {
     let is_of_page = [PAGE_TEXTS, "src/app/web_words.txt"].contains(&file.path.as_str());
     if is_of_page { Some("src/web/") } else { file.path.strip_suffix("words.txt") }
 }
 
-/// The names that a file of the page looks up at run time: those of `say!`, unless that is the macro of `lightcone_words`.
+/// Returns the catalogue keys that a file in `src/web` looks up at run time. These are the keys passed to
+/// `say!`, except to the compiled-in `say!` of `lightcone_words`.
 fn run_time_names(file: &File) -> Vec<&str> {
     let is_compiled_in = |line: &str| line.starts_with("use lightcone_words::") && line.contains("say");
     if !file.path.starts_with("src/web/")

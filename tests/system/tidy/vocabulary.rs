@@ -1,6 +1,7 @@
-//! Learners and teachers read one word for a change that is meant to stop a harm: *fix*.
+//! Checks that text for learners and teachers always says *fix* for a change that is meant to prevent a
+//! failure.
 //!
-//! Keys, ids, the names of blocks and Rust items keep their older words, so only words that stand alone count.
+//! Keys, ids, block names and Rust items may use the synonyms, so only standalone words are checked.
 
 use super::{check, hold};
 use crate::source::{File, files, lines_like, strings_of};
@@ -10,10 +11,12 @@ const REPLACED: [&str; 11] = [
     "mending",
 ];
 
-/// The code that words messages itself: the command line, and the linter of lessons and puzzles.
+/// Directories whose code contains hard-coded user-facing messages: the CLI, and the lesson and puzzle
+/// linter.
 const MESSAGES: [&str; 3] = ["src/cli/", "src/course/lesson/", "src/course/puzzle/"];
 
-/// Strings of that code that are no sentences, by their start: a block's name, and a list of keys.
+/// Prefixes of string literals that are exempt because they are not prose: a lesson block's name, and a list
+/// of keys.
 const NAMES: [&str; 2] = ["\"mend choices\"", "\"mend. "];
 
 #[test]
@@ -39,7 +42,7 @@ fn replaced_words(File { path, text }: &File) -> Vec<String> {
     let lines = if is_text || is_code { lines_like(text, &["cur", "remed", "mend"]) } else { Vec::new() };
     let mut read = Vec::from_iter(lines.into_iter().map(|(_, line)| line));
     if is_code && !read.is_empty() {
-        // The command line's help is made of its doc comments.
+        // The CLI's doc comments become its help text.
         read.retain(|line| is_in(&["src/cli/"]) && line.trim_start().starts_with("///"));
         let is_sentence = |it: &&str| it.contains(' ') && !NAMES.iter().any(|name| it.starts_with(name));
         read.extend(strings_of(text).into_iter().map(|(_, quoted)| quoted).filter(is_sentence));

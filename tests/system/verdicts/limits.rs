@@ -1,4 +1,5 @@
-//! A limit that the search sets itself hides no plain bug, and its verdict names it first.
+//! Tests that the solver's self-imposed limits do not hide simple bugs, and that a limited verdict starts by
+//! stating the limit.
 
 use lightcone::explore::solver::Verdict;
 use lightcone_course::board::Close;
@@ -8,7 +9,8 @@ use super::{board, says, search, with};
 const BACK_OFF: &str = include_str!("back-off.txt");
 const SILENT_TICKS: &str = include_str!("silent-ticks.txt");
 
-/// Searches a program that must fail with these words, and gives the length of the run.
+/// Searches a program and asserts that it fails with a message containing `words`. Returns the number of
+/// moves in the failing run.
 #[track_caller]
 fn fails(text: &str, moves: &str, words: &str) -> usize {
     let start = board(text, moves);
@@ -40,7 +42,7 @@ fn an_overflow_after_many_timeouts_is_a_remark_and_hides_no_other_failure() {
         let once = "Message::Req => if !self.done { self.done = true; net.send(from, Message::Ack) },";
         fails(&with(&right, "Message::Req => net.send(from, Message::Ack),", once), moves, "never gets");
     }
-    // A handler's other failures are not taken for its overflow.
+    // Other failures in the same handler are not mistaken for the overflow.
     let giving_up = with(&narrow, "self.wait *= 2;", "self.wait *= 2; assert!(!self.done, \"too late\");");
     fails(&with(&giving_up, "net.cancel(\"retry\");", ""), "", "too late");
     assert_eq!(fails(&with(&narrow, "u32", "u16"), "", "overflow"), 8);
@@ -62,12 +64,14 @@ fn a_long_ending_is_followed_until_it_is_decided() {
 #[test]
 fn long_series_of_timeouts_are_tried() {
     assert_eq!(fails(SILENT_TICKS, "", "two leaders"), 9);
-    // Each message has a number, so that a few timeouts give too many states. The story has no delivery that it does not need.
+    // Numbering the messages makes even a few timeouts produce too many states. The counterexample must
+    // contain no unnecessary delivery.
     let asking = include_str!("../../cures/commit-wrong-asks-10-times.txt").replace("Query }", "Query(u8) }");
     let asking =
         with(&asking, "(Message::Query)", "(Message::Query(self.tries))").replace("Query =>", "Query(_) =>");
     assert_eq!(fails(&with(&asking, "== 10", "== 30"), "", "has aborted it"), 36);
-    // The node takes over only when the others have answered thirty of its beats, while one message is held back.
+    // The node takes over only after thirty of its heartbeats have been answered while one message is
+    // delayed.
     let answered = "// nodes: 3\n#[derive(Clone)]\nenum Message { Go, Beat(u32), Seen }\n\
         #[derive(Default)]\nstruct Node { round: u32, seen: u8, goes: bool }\nimpl Node {\n\
         fn start(&mut self, net: &mut Net) { net.timer(\"tick\", 100); if net.me == 0 { net.send(1, Message::Go); } }\n\

@@ -1,4 +1,5 @@
-//! What the referee of cures says besides its verdict: limits, lines and inputs. `duels.rs` has the rulings on `tests/cures`.
+//! Tests the details that the fix verifier reports with its verdict: limits, line numbers and inputs.
+//! `duels.rs` tests the verdicts on the fixes in `tests/cures`.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! A failure by order alone has a story that tells the order.
+//! Tests that the explanation of a failure caused only by message ordering describes that ordering.
 
 use serde_json::Value;
 
