@@ -223,7 +223,7 @@ fn block_comment(rest: &str) -> usize {
 }
 
 #[test]
-fn code_comments_and_strings_are_told_apart() {
+fn lexer_separates_code_comments_and_strings() {
     let source = r##"let r = 'a'; // say "hi"
 fn f<'a>(x: &'a str) { g("// no", r#"a "quoted" /* no */"#, '"', '\''); } /* b /* c */ d */ h()"##;
     let (code, comments) = (code_of(source), comments_of(source));
@@ -235,7 +235,7 @@ fn f<'a>(x: &'a str) { g("// no", r#"a "quoted" /* no */"#, '"', '\''); } /* b /
 }
 
 #[test]
-fn each_line_with_a_word_is_found_once() {
+fn word_search_returns_each_matching_line_once() {
     let text = "aab ab\nnone\r\né A\nB\nlast: LONGER than\r\nab";
     assert_eq!(
         lines_like(text, &["ab", "longer than eight"]),

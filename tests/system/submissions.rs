@@ -47,7 +47,7 @@ fn at_fault(model: &Model) -> Vec<(String, String)> {
 }
 
 #[test]
-fn typing_plays_run_one_with_a_bar_for_each_call_and_each_client_beside_its_node() {
+fn entering_a_program_shows_its_first_run_with_a_bar_for_each_call() {
     let mut model = typed("register/right");
     assert_eq!((view(&model).standing, view(&model).is_other_run), (Standing::Open, false));
     // Each client makes three calls, followed by the read and the write that must be answered for liveness.
@@ -90,7 +90,7 @@ fn a_stale_read_is_drawn_after_the_call_that_saw_the_newer_value() {
 }
 
 #[test]
-fn a_failure_of_each_workload_fits_the_stage_and_names_its_cuts_and_crashes() {
+fn failure_diagram_of_each_workload_fits_and_labels_partitions_and_crashes() {
     let names = [
         "once/wrong-table-in-memory",
         "ids/wrong-counter-in-memory",
@@ -120,7 +120,7 @@ fn a_failure_of_each_workload_fits_the_stage_and_names_its_cuts_and_crashes() {
 }
 
 #[test]
-fn the_failing_run_stays_and_says_whether_an_edit_survives_it() {
+fn failing_run_is_kept_and_rechecked_after_each_edit() {
     let mut model = submitted("once/wrong-table-in-memory");
     let (failing, blamed) = (model.spec(), at_fault(&model));
     model.run_program(&(text("once/wrong-table-in-memory") + "// no mend\n"), false);
@@ -138,7 +138,7 @@ fn the_failing_run_stays_and_says_whether_an_edit_survives_it() {
 }
 
 #[test]
-fn a_pass_shows_the_judge_s_score_until_the_text_changes() {
+fn passed_submission_shows_its_score_until_the_program_changes() {
     let mut model = typed("once/right");
     let Outcome::Passed(pass) = judged::outcome(&model.spec()) else { panic!("the text is right") };
     model.submit();
@@ -152,7 +152,7 @@ fn a_pass_shows_the_judge_s_score_until_the_text_changes() {
 }
 
 #[test]
-fn a_longer_search_goes_on_after_a_pass_which_outlasts_a_stop() {
+fn longer_search_extends_a_pass_and_cancelling_it_keeps_the_pass() {
     let mut model = submitted("ids/right");
     let passed = view(&model);
     submission::search_longer(&mut model);
@@ -170,7 +170,7 @@ fn a_longer_search_goes_on_after_a_pass_which_outlasts_a_stop() {
 }
 
 #[test]
-fn a_result_is_dropped_after_a_stop_and_after_an_edit() {
+fn submission_result_is_discarded_after_cancelling_or_editing() {
     let wrong = text("once/wrong-no-memory");
     let mut model = typed("once/wrong-no-memory");
     let first = model.spec();
@@ -190,7 +190,7 @@ fn a_result_is_dropped_after_a_stop_and_after_an_edit() {
 }
 
 #[test]
-fn the_line_of_a_verdict_meets_only_the_call_at_fault() {
+fn verdict_pointer_line_touches_only_the_offending_call() {
     for name in ["once/wrong-fresh-answer", "once/wrong-no-memory", "once/wrong-table-in-memory"] {
         let model = submitted(name);
         for size in [DESKTOP, PHONE] {
@@ -214,7 +214,7 @@ fn the_line_of_a_verdict_meets_only_the_call_at_fault() {
 }
 
 #[test]
-fn a_score_says_that_it_counts_only_what_the_nodes_send_each_other() {
+fn score_labels_state_that_only_traffic_between_nodes_counts() {
     let figures = view(&submitted("once/right")).figures;
     assert_eq!(
         [0, 2].map(|nth| format!("{} {}", figures[nth].value, figures[nth].unit)),

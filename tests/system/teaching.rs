@@ -21,7 +21,7 @@ fn printed(id: &str, step: &str, print: Print) -> PrintedStep {
 }
 
 #[test]
-fn every_lesson_stands_in_one_row_of_the_table() {
+fn every_lesson_appears_once_in_the_planning_table() {
     let lines = TOPICS.lines().filter(|line| !line.starts_with('#'));
     let mut named: Vec<&str> =
         lines.clone().flat_map(|line| line.rsplit('|').next().unwrap_or("").split_whitespace()).collect();
@@ -35,7 +35,7 @@ fn every_lesson_stands_in_one_row_of_the_table() {
 /// Checks the planning table against a golden file, which `tests/browser/teach.test.mjs` also compares with
 /// the page.
 #[test]
-fn the_table_has_the_minutes_of_each_topic() {
+fn planning_table_lists_the_duration_of_each_topic() {
     let mut table = String::new();
     for row in planning::rows(TOPICS) {
         let ids = Vec::from_iter(row.lessons.iter().map(|topic| topic.id));
@@ -46,7 +46,7 @@ fn the_table_has_the_minutes_of_each_topic() {
 }
 
 #[test]
-fn a_worksheet_shows_the_moment_of_the_question_and_a_key_that_of_the_answer() {
+fn worksheet_shows_the_question_state_and_answer_key_the_outcome() {
     // The question uses the view of the ground station, which has not seen the thruster burn.
     let burns = |step, print| printed("thruster", step, print).picture.contains("pictogram flame");
     assert_eq!([burns("silence", Print::Worksheet), burns("silence", Print::Key)], [false, true]);
@@ -55,7 +55,7 @@ fn a_worksheet_shows_the_moment_of_the_question_and_a_key_that_of_the_answer() {
 }
 
 #[test]
-fn a_goal_has_its_marked_lines() {
+fn printed_goal_step_includes_its_highlighted_code_lines() {
     let marked = |print| {
         let lines = printed("ntp", "four-stamps", print).excerpt.into_iter().filter(|it| it.is_marked);
         lines.map(|it| format!("{} {}", it.number, it.text.trim())).collect::<Vec<_>>()
@@ -65,7 +65,7 @@ fn a_goal_has_its_marked_lines() {
 }
 
 #[test]
-fn a_worksheet_asks_for_a_pencil_and_a_key_says_what_to_do() {
+fn worksheet_gives_paper_instructions_and_answer_key_gives_the_solution() {
     for (id, step, pencil, solution) in [
         ("thruster", "key-window", "cross out the one message", "Lose the “done 1” from Vega to Kourou"),
         ("thruster", "overtake", "draw the arrow", "Delay the “set to 20” from Kourou to Vega by 1.4 s."),
@@ -87,7 +87,7 @@ fn a_worksheet_asks_for_a_pencil_and_a_key_says_what_to_do() {
 }
 
 #[test]
-fn a_goal_lists_its_switches_on_the_worksheet_and_its_solution_in_the_key() {
+fn worksheet_lists_available_switches_and_answer_key_the_correct_one() {
     assert_eq!(printed("released/fallacies", "pay-twice", Print::Worksheet).changes.len(), 8);
     assert_eq!(
         printed("released/fallacies", "pay-twice", Print::Key).changes,
@@ -96,7 +96,7 @@ fn a_goal_lists_its_switches_on_the_worksheet_and_its_solution_in_the_key() {
 }
 
 #[test]
-fn a_reply_in_the_key_takes_its_numbers_from_the_run_of_its_answer() {
+fn answer_key_feedback_uses_numbers_from_each_choices_own_run() {
     let text = "# T\n\n## How?\n\n- Keys\n\n  {count \"burned 1\" at S}\n- **None**\n\n  {count \"burned 1\" at S}\n\n\
                 ```run\nanswer 1: thruster.remedy = keys, in one step\nuntil: the end\n```\n";
     let lesson = StagedLesson::parse("thruster.md", text, scene("thruster")).expect("a lesson");
@@ -105,7 +105,7 @@ fn a_reply_in_the_key_takes_its_numbers_from_the_run_of_its_answer() {
 }
 
 #[test]
-fn a_figure_of_an_own_lesson_has_its_stamps_and_numbers_in_the_key_alone() {
+fn custom_lesson_shows_timestamps_and_answers_only_in_the_answer_key() {
     let text = "# T\n\n## How many?\n\n- One\n- **Two**\n\n```figure\nA -> B: ping\nB -> A: pong\n```\n\n\
                 ```run\nclock: vector\n```\n\nThere are {count send}.\n";
     let lesson = lightcone::app::lesson_file::read("mine.md", text).expect("a lesson");
@@ -117,7 +117,7 @@ fn a_figure_of_an_own_lesson_has_its_stamps_and_numbers_in_the_key_alone() {
 }
 
 #[test]
-fn perth_shows_an_alarm_only_for_the_causes_that_fool_it() {
+fn second_station_shows_an_alarm_only_for_a_pause_or_crash() {
     let lesson = std::fs::read_to_string(lesson_path("frozen/telemetry")).expect("a lesson");
     let step = lesson.split("\n## ").find(|step| step.contains("{#both-stations}")).expect("the step");
     // Show Perth as the only station. Its lane also has alarms about satellites that are not drawn.

@@ -24,12 +24,12 @@ const LONG: [(&str, usize, &str); 0] = [];
 const WRITTEN: &[&str] = &["rs", "toml", "md", "html", "css", "js", "mjs", "json", "svg", "lock", ""];
 
 #[test]
-fn every_file_opens_with_what_it_is_for() {
+fn every_rust_file_starts_with_a_module_comment() {
     hold(&files(&["rs"]), opening);
 }
 
 #[test]
-fn the_top_level_holds_what_is_agreed_and_no_more() {
+fn repository_root_contains_only_allowed_entries() {
     const AGREED: &[&str] = &[
         "Cargo.toml",
         "Cargo.lock",
@@ -61,7 +61,7 @@ fn the_top_level_holds_what_is_agreed_and_no_more() {
 }
 
 #[test]
-fn the_page_does_not_panic() {
+fn web_code_has_no_unwrap_expect_or_panic() {
     hold(&files(&["rs"]), panics);
 }
 
@@ -71,7 +71,7 @@ fn the_page_has_no_inline_styles() {
 }
 
 #[test]
-fn what_a_learner_reads_stands_in_the_catalogue() {
+fn user_visible_strings_are_in_the_translation_catalogue() {
     let files = files(&["rs"]);
     hold(&files, phrases);
     for &(path, start) in NO_PROSE {
@@ -81,7 +81,7 @@ fn what_a_learner_reads_stands_in_the_catalogue() {
 }
 
 #[test]
-fn nothing_is_left_undone() {
+fn no_file_has_unfinished_work_markers() {
     hold(&files(WRITTEN), leftovers);
 }
 
@@ -96,7 +96,7 @@ fn no_file_is_too_long() {
 }
 
 #[test]
-fn no_file_tells_where_it_was_written() {
+fn no_file_contains_machine_paths_or_registry_addresses() {
     hold(&files(WRITTEN), places);
 }
 
@@ -106,7 +106,7 @@ fn words_are_spelt_the_british_way() {
 }
 
 #[test]
-fn one_function_says_which_size_the_tests_have() {
+fn test_size_variable_is_read_in_only_one_file() {
     hold(&files(&["rs"]), size_readers);
 }
 
@@ -119,7 +119,7 @@ fn every_file_is_compiled() {
 }
 
 #[test]
-fn canaries_are_caught() {
+fn each_rule_detects_planted_violations() {
     let undone = [concat!("// TO", "DO: later"), concat!("to", "do!()"), concat!("#[ig", "nore]")];
     let places_told = [concat!("/wo", "rk/main"), concat!("/ro", "ot/.cargo"), concat!("crates", ".io")];
     check(opening, "src/a.rs", "use a;\n//! Late.", 1);

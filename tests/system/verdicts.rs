@@ -57,7 +57,7 @@ const HI: &str = "net.send(1, Message::Hi);";
 const TICK: &str = "net.timer(\"tick\", 100);";
 
 #[test]
-fn at_end_is_judged_on_endless_runs_and_beyond_a_spent_budget() {
+fn final_check_is_evaluated_for_infinite_runs_and_exhausted_budgets() {
     let echo = "net.send(from, Message::Hi);";
     let (flip, twice) = (format!("self.n = 1 - self.n; {TICK}"), format!("{HI} {HI}"));
     // Each case is (program, move budget, length of the repeating cycle or 0 if the run halts).
@@ -89,7 +89,7 @@ fn at_end_is_judged_on_endless_runs_and_beyond_a_spent_budget() {
 }
 
 #[test]
-fn right_programs_with_heartbeats_and_retries_are_proved() {
+fn correct_programs_with_heartbeats_and_retries_are_proved() {
     says(
         &format!("// links: fifo\n{LAMP}"),
         "",
@@ -108,7 +108,7 @@ fn right_programs_with_heartbeats_and_retries_are_proved() {
 }
 
 #[test]
-fn a_run_that_never_repeats_is_followed_and_the_verdict_says_so() {
+fn non_repeating_run_is_simulated_to_a_limit_stated_in_the_verdict() {
     let counting = |first: u8| {
         program(&format!("self.n = {first}; {TICK}"), &format!("self.now += 1; {TICK}"), "", ENDS_AT_ONE)
     };
@@ -125,7 +125,7 @@ fn a_run_that_never_repeats_is_followed_and_the_verdict_says_so() {
 }
 
 #[test]
-fn a_failure_beyond_the_boards_last_move_is_played() {
+fn failure_beyond_the_move_limit_is_found_and_replayed() {
     let counting = program(TICK, &format!("self.n += 1; {TICK}"), "", "");
     says(&counting, "", &["Proved only for runs with at most 8 timers", "overflows after 256 timeouts"]);
     // With `ends: 30 s`, the default run lasts long enough to overflow.
@@ -138,7 +138,7 @@ fn a_failure_beyond_the_boards_last_move_is_played() {
 }
 
 #[test]
-fn several_timers_of_a_node_ring_in_the_orders_that_time_allows() {
+fn timers_of_one_node_fire_only_in_feasible_orders() {
     let start = board(include_str!("verdicts/second-timer.txt"), "");
     let Verdict::Breakable(way) = search(&start).0 else { panic!("the call is not cut off") };
     assert_eq!(Move::write(&way), "d0.1.0-d1.0.0-t0-d0.1.2-d0.1.1-t1-t1");
@@ -155,7 +155,7 @@ fn several_timers_of_a_node_ring_in_the_orders_that_time_allows() {
 }
 
 #[test]
-fn only_what_is_taken_from_net_counts_as_a_clock_or_chance() {
+fn only_values_read_from_net_count_as_clock_or_randomness_use() {
     let verdict = |timer: &str, parts| says(&program(TICK, timer, "", NEVER_TWO), "", parts);
     verdict("let (wall, seed) = (1, 2); self.now = wall + seed; println!(\"now at random\");", &["Proved"]);
     verdict(
@@ -167,7 +167,7 @@ fn only_what_is_taken_from_net_counts_as_a_clock_or_chance() {
 }
 
 #[test]
-fn a_proof_names_the_faults_that_it_leaves_out() {
+fn proof_lists_the_faults_that_it_does_not_cover() {
     let text = format!("// faults: crashes, loss\n{}", program(HI, "", "", NEVER_TWO));
     says(&text, "", &["Proved", "try the moves “lose 1, restart 1”"]);
     says(&text, "restart 2", &["A restart loses no message.", "try the moves “lose 1”."]);
@@ -188,7 +188,7 @@ fn lamp_puzzle(lesson: &str) -> Game {
 }
 
 #[test]
-fn a_cure_that_only_ticks_is_a_warning_and_plays_its_lap() {
+fn fix_that_loops_forever_gets_a_lint_warning_and_shows_its_cycle() {
     let report = lesson_file::lint("lamp.md", LESSON).to_string();
     assert!(report.contains("warning") && !report.contains("error:"), "{report}");
     assert!(report.contains("a run breaks this fix") && report.contains("repeats for ever"), "{report}");
@@ -223,7 +223,7 @@ fn a_cure_that_only_ticks_is_a_warning_and_plays_its_lap() {
 }
 
 #[test]
-fn hints_in_free_play_lead_to_an_endless_failure_which_is_no_win() {
+fn free_play_hints_lead_to_a_livelock_that_does_not_count_as_a_win() {
     let mut game = Game::bare(&board(RETRY, "lose 1, ring 1"));
     while game.board().harm().is_none() {
         game.update(GameMsg::Hint);

@@ -46,7 +46,7 @@ fn branch_and_seed() -> Model {
 }
 
 #[test]
-fn what_stands_beside_a_run_is_in_its_link_and_in_the_session() {
+fn compared_runs_are_stored_in_links_and_saved_sessions() {
     let model = branch_and_seed();
     let hashes = |model: &Model| -> Vec<_> { model.others().iter().map(|o| o.trace().hash()).collect() };
     let link = model.link().write();
@@ -65,7 +65,7 @@ fn what_stands_beside_a_run_is_in_its_link_and_in_the_session() {
 }
 
 #[test]
-fn comparing_is_taken_back_and_done_again_step_by_step() {
+fn comparison_changes_can_be_undone_and_redone() {
     let mut model = branch_and_seed();
     let before = model.link().write();
     model.update(Msg::Compare(Comparing::Drop(0)));
@@ -87,7 +87,7 @@ fn comparing_is_taken_back_and_done_again_step_by_step() {
 }
 
 #[test]
-fn a_link_that_shows_runs_that_cannot_be_is_refused() {
+fn link_with_too_many_compared_runs_or_an_overlong_name_is_rejected() {
     let mut model = letters();
     for seed in 0..MAX_BESIDE + 2 {
         with(&mut model, CompareTarget::Written((100 + seed).to_string()));
@@ -107,7 +107,7 @@ fn a_link_that_shows_runs_that_cannot_be_is_refused() {
 }
 
 #[test]
-fn the_next_seeds_make_six_worlds() {
+fn comparing_seeds_adds_runs_for_the_next_five_seeds() {
     let mut model = telemetry();
     let own = model.spec().seed.0;
     with(&mut model, CompareTarget::Seeds);
@@ -142,7 +142,7 @@ fn the_next_seeds_make_six_worlds() {
 }
 
 #[test]
-fn the_choices_of_a_dial_stand_side_by_side() {
+fn choices_of_a_dial_can_be_compared_side_by_side() {
     let mut model = Model::new(scenes::find("real-causes").expect("it exists"));
     steps(&mut model, 30);
     with(&mut model, CompareTarget::Dial("real-causes.cause".to_owned()));
@@ -161,7 +161,7 @@ fn history(trace: &Trace, node: NodeId) -> Vec<u8> {
 }
 
 #[test]
-fn a_node_cannot_tell_runs_apart_exactly_where_its_histories_are_the_same_bytes() {
+fn runs_are_indistinguishable_to_a_node_exactly_when_its_histories_match() {
     let mut verdicts = BTreeMap::new();
     for (scene, turns) in [("crossed-letters", 8), ("telemetry", 60), ("six-worlds", 60), ("clock-sync", 50)]
     {
@@ -195,7 +195,7 @@ fn a_node_cannot_tell_runs_apart_exactly_where_its_histories_are_the_same_bytes(
 }
 
 #[test]
-fn a_difference_that_a_node_sees_is_listed_with_both_readings_of_its_clock() {
+fn timing_difference_in_a_node_view_lists_both_clock_readings() {
     let mut model = Model::new(scenes::find("clock-sync").expect("it exists"));
     model.update(Msg::Assume("latency".to_owned(), false));
     steps(&mut model, 60);
@@ -216,7 +216,7 @@ fn a_difference_that_a_node_sees_is_listed_with_both_readings_of_its_clock() {
 }
 
 #[test]
-fn a_node_that_looks_at_several_runs_has_its_own_lane_and_its_own_clock() {
+fn node_view_of_a_comparison_uses_only_its_lane_and_wall_clock() {
     let mut model = telemetry();
     let g2 = model.view.lanes[0];
     let stranger = NodeId::first(model.trace().nodes()).find(|node| !model.view.lanes.contains(node));

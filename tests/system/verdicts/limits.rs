@@ -27,7 +27,7 @@ fn fails(text: &str, moves: &str, words: &str) -> usize {
 }
 
 #[test]
-fn an_overflow_after_many_timeouts_is_a_remark_and_hides_no_other_failure() {
+fn overflow_after_many_timeouts_is_noted_and_hides_no_other_failure() {
     let narrow = with(BACK_OFF, "wait: u64", "wait: u32").replace("self.wait);", "self.wait as u64);");
     for (right, moves, limit, timeouts) in [
         (narrow.clone(), "lose 1", "at most 8 timers", 24),
@@ -49,12 +49,12 @@ fn an_overflow_after_many_timeouts_is_a_remark_and_hides_no_other_failure() {
 }
 
 #[test]
-fn the_plain_run_is_played_to_its_end() {
+fn solver_follows_the_default_run_to_its_end() {
     assert!(fails(include_str!("wrapping-beat.txt"), "", "used again") > 2_000);
 }
 
 #[test]
-fn a_long_ending_is_followed_until_it_is_decided() {
+fn solver_follows_a_long_run_until_the_verdict_is_decided() {
     says(include_str!("long-transfer.txt"), "", &["Proved by trying every order"]);
     let start = board(include_str!("late-expiry.txt"), "lose 1, ring 3");
     assert!(matches!(search(&start).0, Verdict::BreakableLater(run) if run.close == Close::TimeUp));
@@ -62,7 +62,7 @@ fn a_long_ending_is_followed_until_it_is_decided() {
 }
 
 #[test]
-fn long_series_of_timeouts_are_tried() {
+fn solver_tries_long_sequences_of_timeouts() {
     assert_eq!(fails(SILENT_TICKS, "", "two leaders"), 9);
     // Numbering the messages makes even a few timeouts produce too many states. The counterexample must
     // contain no unnecessary delivery.

@@ -25,7 +25,7 @@ fn line_of(text: &str, part: &str) -> Option<u32> {
 }
 
 #[test]
-fn a_clock_a_draw_and_an_expiry_are_refused_with_their_lines() {
+fn fixes_relying_on_clocks_randomness_or_expiry_are_rejected_with_a_line() {
     let printing = cure("deposit-honest-prints-time");
     for (id, text, part) in [
         ("deposit", with(&printing, "self.version += 1", "self.version = net.now + 1"), "net.now + 1"),
@@ -42,7 +42,7 @@ fn a_clock_a_draw_and_an_expiry_are_refused_with_their_lines() {
 }
 
 #[test]
-fn a_locked_input_is_quoted_with_its_line_and_the_variation_with_its_inputs() {
+fn messages_quote_a_modified_locked_line_and_the_varied_inputs() {
     let official = cure("mutex-official");
     let CureVerdict::Refused(mistake) =
         Referee::new(&spec("mutex"), &with(&official, "(0, 2)", "(0, 3)")).run()
@@ -59,7 +59,7 @@ fn a_locked_input_is_quoted_with_its_line_and_the_variation_with_its_inputs() {
 }
 
 #[test]
-fn braces_and_slashes_in_strings_do_not_move_the_locked_part() {
+fn locked_code_detection_ignores_braces_and_slashes_in_strings() {
     let lesson = "impl Node { fn a() {} }\nfn always(nodes: &[Node]) { assert!(false, \"see http://a\"); }\n";
     assert!(keeps_checks(lesson, &with(lesson, "fn a() {}", "fn a() { println!(\"{{ //\"); }")));
     assert!(!keeps_checks(lesson, &with(lesson, "//a\"); }", "//a\"); return; }")));
@@ -67,7 +67,7 @@ fn braces_and_slashes_in_strings_do_not_move_the_locked_part() {
 }
 
 #[test]
-fn the_command_line_names_the_limit_first_and_the_puzzle_that_was_meant() {
+fn cli_states_the_search_limit_first_and_suggests_the_matching_puzzle() {
     let file = format!("{}/limited-cure.rs", env!("CARGO_TARGET_TMPDIR"));
     std::fs::write(&file, cure("deposit-honest-backoff").replace('\n', "\r")).expect("a file");
     let answer = lightcone(&["judge", &file, "--puzzle", "deposit"]);
@@ -80,7 +80,7 @@ fn the_command_line_names_the_limit_first_and_the_puzzle_that_was_meant() {
 }
 
 #[test]
-fn a_goal_may_be_about_every_end_or_about_what_follows_a_state() {
+fn puzzle_goals_support_always_ends_and_after_never_conditions() {
     let text = std::fs::read_to_string("examples/duel.md").expect("a lesson");
     let (first, second) = ("nodes[1].price == FIRST", "nodes[1].price == SECOND");
     for (keys, error) in [

@@ -12,7 +12,7 @@ fn story(file: &str, flags: &[&str]) -> String {
 }
 
 #[test]
-fn the_message_that_overtook_is_told() {
+fn story_names_the_message_that_overtook_another() {
     for flags in [&["--orders"][..], &[]] {
         let told = story("called-off", flags);
         assert!(
@@ -23,7 +23,7 @@ fn the_message_that_overtook_is_told() {
 }
 
 #[test]
-fn the_way_to_a_bad_end_or_into_a_lap_is_told_though_the_check_reads_none_of_its_writes() {
+fn story_includes_steps_to_a_deadlock_or_livelock_that_the_check_does_not_read() {
     for flags in [&["--orders"][..], &[]] {
         let told = story("both-busy", flags);
         assert!(told.contains("Ada gets Call") && told.contains("Bo gets Call"), "{told}");
