@@ -1,4 +1,5 @@
-//! The harness of the Lab's first scene: its laws hold for the library's clocks, and it catches faulty ones.
+//! Tests the clock-checking harness of the `debris` scene. The library's clocks satisfy the expected clock
+//! conditions, and faulty clocks are detected.
 
 use lightcone::base::{NodeId, WallReading};
 use lightcone::clocks::{Lamport, LamportStamp, LogicalClock, Vector, VectorStamp};
@@ -8,7 +9,8 @@ use serde::Serialize;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test;
 
-/// Whether each law holds: the wall clock's and its converse, then Lamport's, then the vector clock's.
+/// Returns whether the clock condition and its converse held in all `runs` runs. The six results are two each
+/// for the wall clock, the Lamport clock `L` and the vector clock `V`.
 fn holds<L: NodeClock<LamportStamp>, V: NodeClock<VectorStamp>>(runs: u64, has_attacker: bool) -> [bool; 6] {
     let mut harness = Harness { has_attacker, ..Harness::default() };
     harness.count::<L, V>(runs);
@@ -16,7 +18,7 @@ fn holds<L: NodeClock<LamportStamp>, V: NodeClock<VectorStamp>>(runs: u64, has_a
     harness.breaches.map(|it| it.is_none())
 }
 
-/// Takes the message's stamp without comparing it with its own.
+/// A faulty logical clock that adopts a received timestamp without merging it with its own.
 #[derive(Clone, Serialize)]
 struct Forgetful<C>(C, NodeId, usize);
 
@@ -37,7 +39,7 @@ impl<C: LogicalClock> LogicalClock for Forgetful<C> {
     }
 }
 
-/// Counts in the first entry on every node.
+/// A faulty vector clock that increments entry 0 on every node.
 #[derive(Clone, Serialize)]
 struct Misindexed(Vector);
 

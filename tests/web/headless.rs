@@ -1,10 +1,11 @@
-//! Every scene, fault, clock and program of the sandbox, and the class for scripts, without a page: each a test of its own in the browser, equal
-//! to its native run over several seeds.
+//! Checks that every scene, fault, clock and sandbox program, and the scripting API, give the same results in
+//! the browser as natively, over several seeds. Each is a separate browser test that does not mount the page.
 //!
-//! `tests/golden/headless.txt` has a line for each, with the hashes of the native runs. It is written from the catalogues by
-//! `UPDATE_EXPECT=1 cargo test --test web`, and the native test here fails when it is not what they give.
+//! `tests/golden/headless.txt` has one line per test, with the hashes of the native runs.
+//! `UPDATE_EXPECT=1 cargo test --test web` generates it from the catalogues, and the native test in this file
+//! fails if it is out of date.
 //!
-//! `own_scene.rs` does the same for a scene outside the catalogue.
+//! `own_scene.rs` makes the same check for a scene outside the catalogue.
 
 use lightcone::analysis::fold;
 use lightcone::base::Seed;
@@ -15,16 +16,16 @@ use sha2::{Digest as _, Sha256};
 #[cfg(target_arch = "wasm32")]
 use lightcone::web::script as api;
 
-/// The seeds of each run.
+/// The seeds with which every test is run.
 const SEEDS: std::ops::Range<u64> = 0..3;
 
-/// The scene in which faults and clocks are tried: each of them has something to do in it.
+/// The scene used to test faults and clocks, because it exercises all of them.
 const SCENE: &str = "telemetry";
 
-/// How many turns of it are taken.
+/// Maximum number of engine turns in each fault or clock test.
 const TURNS: u32 = 1_500;
 
-/// A scene at a seed, as far as it goes or for so many turns.
+/// Runs a scene with the given seed and settings, until it ends or has taken `turns` turns.
 fn run(scene: &str, seed: u64, settings: Settings, turns: u32) -> Engine {
     let spec = RunSpec::new(scene, Some(Seed(seed)), settings, Tape::default());
     take_turns(&spec.expect("a scene and its settings"), turns)
@@ -40,7 +41,8 @@ fn take_turns(spec: &RunSpec, turns: u32) -> Engine {
     engine
 }
 
-/// The beginnings of the trace hashes of all seeds.
+/// Computes a hash for each seed with the given function, and joins the first 16 characters of each with
+/// spaces.
 fn hashes(of: impl Fn(u64) -> String) -> String {
     SEEDS.map(|seed| of(seed)[..16].to_owned()).collect::<Vec<_>>().join(" ")
 }
@@ -49,7 +51,7 @@ fn scene(id: &str) -> String {
     hashes(|seed| run(id, seed, Settings::default(), u32::MAX).trace().hash().to_string())
 }
 
-/// A program of the sandbox under faults.
+/// Runs the sandbox program `text` with faults, and returns the trace hash for each seed.
 fn program(text: &str) -> String {
     hashes(|seed| {
         let mut run = crate::texts::stormy(text);
@@ -58,20 +60,20 @@ fn program(text: &str) -> String {
     })
 }
 
-/// Every version of a lesson's programs.
+/// Returns the trace hashes of every version of a lesson's programs.
 fn lesson(markdown: &str) -> String {
     crate::install_interpreter();
     crate::texts::of_lesson(markdown).iter().map(|text| program(text)).collect::<Vec<_>>().join(", ")
 }
 
-/// A fault alone is let in: all others are held off.
+/// Runs the test scene with only the fault `id` enabled, and returns the trace hash for each seed.
 fn fault(id: &str) -> String {
     let assume = lightcone::faults::ALL.iter().map(|fault| (fault.id.to_owned(), fault.id != id)).collect();
     let settings = Settings { assume, ..Settings::default() };
     hashes(|seed| run(SCENE, seed, settings.clone(), TURNS).trace().hash().to_string())
 }
 
-/// What a clock shows beside each event.
+/// Returns, for each seed, a hash of the timestamp labels that the clock `id` gives to the events.
 fn clock(id: &str) -> String {
     let clock = lightcone::clocks::find(id).expect("a clock");
     hashes(|seed| {
@@ -84,7 +86,8 @@ fn clock(id: &str) -> String {
     })
 }
 
-/// The run of a scene as a course page's script drives it.
+/// Returns the trace hash of the scene `id` for each seed. In the browser, the scene is run through the
+/// JavaScript scripting API.
 fn script(id: &str) -> String {
     #[cfg(target_arch = "wasm32")]
     return hashes(|seed| {
@@ -97,7 +100,7 @@ fn script(id: &str) -> String {
     scene(id)
 }
 
-/// Makes a test of each line of the list.
+/// Generates one browser test for each line of `tests/golden/headless.txt`.
 #[cfg(target_arch = "wasm32")]
 macro_rules! each {
     ($($name:ident = $what:ident($id:expr) $hashes:literal;)*) => {

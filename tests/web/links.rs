@@ -1,7 +1,8 @@
-//! Golden links: each was made once and must open the same run for ever, natively and in the browser.
+//! Tests the golden links, each of which must open the same run in every future version, natively and in the
+//! browser.
 //!
-//! A line of `tests/golden/links.txt` is the trace hash and the link. Lines are only ever added: a link that
-//! was shared cannot be taken back. A line that no longer repeats its hash is a break of the promise in
+//! Each line of `tests/golden/links.txt` has a trace hash and a link. Lines are only ever added, because a
+//! shared link cannot be withdrawn. A link that no longer reproduces its hash violates the guarantee in
 //! `docs/compatibility.md`.
 
 #[cfg(not(target_arch = "wasm32"))]
@@ -20,7 +21,8 @@ fn golden_links_repeat_their_hash() {
     lines.iter().for_each(|line| check(line));
 }
 
-/// With `UPDATE_EXPECT=1` a scene that has none gets one, to the end of its own run.
+/// With `UPDATE_EXPECT=1`, adds a golden link for each scene that lacks one. The link points to the end of
+/// the scene's default run.
 #[cfg(not(target_arch = "wasm32"))]
 #[test]
 fn every_scene_has_a_golden_link() {
@@ -45,14 +47,15 @@ fn every_scene_has_a_golden_link() {
     std::fs::write(FILE, text).expect("the file can be written to");
 }
 
-/// The id of the scene that the link of a line opens.
+/// Returns the id of the scene opened by the link in a line of the golden file.
 #[cfg(not(target_arch = "wasm32"))]
 fn scene_of(line: &str) -> &'static str {
     let (_, link) = line.split_once(' ').expect("a hash and a link");
     Link::parse(link).unwrap_or_else(|bad| panic!("{line}: {bad}")).spec.scene.id
 }
 
-/// Opens the link of a line and compares the hash.
+/// Opens the link in a line of the golden file, and asserts that it gives the recorded trace hash and no
+/// notices.
 fn check(line: &str) {
     let (hash, link) = line.split_once(' ').expect("a hash and a link");
     let link = Link::parse(link).unwrap_or_else(|bad| panic!("{line}: {bad}"));

@@ -1,7 +1,8 @@
-//! The tests that run in a browser, through wasm-bindgen's runner: one binary, since each starts a browser.
+//! Tests that run in a browser through wasm-bindgen's test runner. They share one binary, because each binary
+//! starts its own browser.
 //!
-//! `portable` also runs natively, and holds what must be equal in both worlds. `page` mounts the page.
-//! What the optimiser may break is tested on the built page by `tests/browser` instead.
+//! `portable` also runs natively, and checks values that must be equal on both platforms. `page` mounts the
+//! page. Behaviour that the optimiser could break is tested on the built page by `tests/browser` instead.
 
 mod harness;
 mod headless;
@@ -17,7 +18,8 @@ mod texts;
 #[cfg(target_arch = "wasm32")]
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);
 
-/// The sandbox's interpreter, which the page loads at first use. Natively it is always linked.
+/// Installs the sandbox's interpreter, which the page would load on first use. Does nothing in native builds,
+/// which always link it.
 fn install_interpreter() {
     #[cfg(target_arch = "wasm32")]
     lightcone::scenes::sandbox::install(lightcone_judge::sandbox::answer);

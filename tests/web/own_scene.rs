@@ -1,6 +1,6 @@
-//! A scene outside the catalogue gives the same run natively and in a browser.
+//! Tests that a scene outside the catalogue gives the same run natively and in a browser.
 //!
-//! It uses the public library only, so that a course can copy it for scenes of its own: see `docs/scripting.md`.
+//! This file uses only the public API, so you can copy it to test your own scenes. See `docs/scripting.md`.
 
 use std::sync::Arc;
 

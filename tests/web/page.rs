@@ -1,4 +1,5 @@
-//! The page mounts into its own document, says what it is, leaves other pages alone, and shows a card for a bug.
+//! Tests that the page mounts only in a document with its boot element, shows its heading, and opens an error
+//! dialog after a panic.
 
 use js_sys::Function;
 use lightcone::web::prelude::{document, window};
@@ -7,12 +8,12 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use wasm_bindgen_test::wasm_bindgen_test;
 
-/// How often a test looks for the page before it gives up, and the wait between two looks in milliseconds: the
-/// page asks for its lock before it draws itself.
+/// Maximum number of times to poll for the mounted page, at intervals of `WAIT` milliseconds. Polling is
+/// needed because the page requests a lock before it renders.
 const LOOKS: u32 = 200;
 const WAIT: i32 = 25;
 
-/// One wait, long enough for the browser to answer what was asked.
+/// Sleeps for `WAIT` milliseconds, so that the browser can complete pending requests.
 async fn rest() {
     let promise = js_sys::Promise::new(&mut |resolve, _| {
         let timer = window().set_timeout_with_callback_and_timeout_and_arguments_0(&resolve, WAIT);
@@ -21,16 +22,17 @@ async fn rest() {
     assert!(JsFuture::from(promise).await.is_ok());
 }
 
-/// The text of the page's heading, if there is one.
+/// Returns the text of the page's heading, if there is one.
 fn heading() -> Option<String> {
     document().query_selector("main h1").ok().flatten().and_then(|heading| heading.text_content())
 }
 
 #[wasm_bindgen_test]
 async fn the_page_mounts_where_its_boot_element_is_and_a_panic_leaves_a_card() {
-    // The first interpreter stays, and the page's own would leave the tests that run later without one.
+    // Only the first interpreter installed takes effect. If that were the page's own, later tests would have
+    // no working interpreter.
     crate::install_interpreter();
-    // The test runner's address has a fragment, and a first visitor's has none.
+    // Clear the test runner's URL fragment to simulate a first visit.
     window().location().set_hash("").expect("an address");
     lightcone::web::start();
     rest().await;
@@ -52,7 +54,7 @@ async fn the_page_mounts_where_its_boot_element_is_and_a_panic_leaves_a_card() {
     let lessons = document().query_selector("a[href='#course']").ok().flatten();
     assert!(lessons.is_some(), "there is no way to the other lessons");
 
-    // Last, since nothing may be called after it.
+    // The panic comes last, because nothing may be called after it.
     let planted = Closure::once_into_js(|| -> () { panic!("a planted bug") });
     let outcome = planted.unchecked_into::<Function>().call0(&JsValue::NULL);
     assert!(outcome.is_err(), "a panic ends in a trap");

@@ -1,14 +1,15 @@
-//! Values that must be equal natively and in the browser: each test runs in both, against one constant.
+//! Tests values that must be equal natively and in the browser. Each test runs on both platforms with the
+//! same expected value.
 //!
-//! A run is a function, so a link made in a browser must repeat itself on the command line.
+//! Runs are deterministic, so a link created in a browser must reproduce its run on the command line.
 
 use lightcone::base::{Cause, Chance, NodeId, Seed};
 use lightcone_course::challenge::{self, Outcome};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test;
 
-/// Logarithms and powers are where the two worlds differ if they differ: the standard library's do, on 3 to
-/// 10 % of inputs. So a hundred thousand shaped draws are folded into one number.
+/// Hashes 100,000 exponential and Pareto samples. Logarithms and powers are the likeliest to differ between
+/// native code and WebAssembly: the standard library's differ on 3 to 10 % of inputs.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test)]
 #[cfg_attr(not(target_arch = "wasm32"), test)]
 fn shaped_draws_have_the_same_bits_in_both_worlds() {
@@ -21,7 +22,7 @@ fn shaped_draws_have_the_same_bits_in_both_worlds() {
     assert_eq!(fold, 10_461_565_890_430_930_315);
 }
 
-/// A hand-in that passed in the page is graded on the command line.
+/// A submission that passed in the browser is later graded on the command line, so both platforms must agree.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test)]
 #[cfg_attr(not(target_arch = "wasm32"), test)]
 fn a_submission_has_the_same_outcome_in_both_worlds() {

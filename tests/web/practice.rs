@@ -1,11 +1,12 @@
-//! Kind, size and seed keep their problem for good, natively and in the browser: grading generates it again.
+//! Tests that a kind, size and seed always generate the same practice problem, natively and in the browser.
+//! Grading relies on this to regenerate the problem.
 
 use lightcone::analysis::practice::{Answer, Kind, Problem, Size, Task};
 use sha2::{Digest, Sha256};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test;
 
-/// Everything that a stored answer depends on, and no wording.
+/// Serialises every part of a problem that a stored answer depends on, excluding its wording.
 fn identity(problem: &Problem) -> String {
     let given = match &problem.task {
         Task::Relation(side, pivot) => format!("{} {pivot}", side.id()),
@@ -20,7 +21,8 @@ fn identity(problem: &Problem) -> String {
     format!("{names} {} {given} {}", Answer::Run(problem.run.clone()).to_text(), problem.key().to_text())
 }
 
-/// `UPDATE_EXPECT` does not rewrite this golden file, since a change would void learners' hand-ins.
+/// `UPDATE_EXPECT` does not rewrite this test's golden file, because a change would invalidate work that
+/// learners have handed in.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test)]
 #[cfg_attr(not(target_arch = "wasm32"), test)]
 fn problems_are_frozen() {

@@ -1,4 +1,4 @@
-//! The faults of each workload's runs, against what `docs/challenges.md` says of them.
+//! Checks the faults in each workload's runs against their description in `docs/challenges.md`.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +9,7 @@ use lightcone_course::challenge::{self, WORKLOADS, Workload, nth_run};
 
 use super::{finish, spec, text};
 
-/// The basic runs and the stress runs of a workload's solution.
+/// Returns the basic runs and the stress runs for the correct solution of `workload`.
 fn runs(workload: &Workload) -> (Vec<RunSpec>, Vec<RunSpec>) {
     let base = spec(&text(workload.name, "right"));
     let all = (1..=workload.runs()).map(|number| nth_run(&base, number));
@@ -20,7 +20,8 @@ fn dial(run: &RunSpec, name: &str) -> u64 {
     run.settings().dials.get(name).map_or(0, |value| value.unsigned_abs())
 }
 
-/// The planned faults of a run that end with its storm at the latest, which is so long.
+/// Returns the planned faults of `run` that end within its first `storm_ms` milliseconds, the period of
+/// random faults.
 fn plans(run: &RunSpec, storm_ms: u64) -> impl Iterator<Item = &Planned> {
     run.tape.actions().iter().filter_map(move |action| match &action.act {
         Act::Plan(planned) if planned.until.since_epoch() <= Duration::millis(storm_ms) => Some(planned),
@@ -32,7 +33,8 @@ fn stress_plans(run: &RunSpec) -> impl Iterator<Item = &Planned> {
     plans(run, dial(run, "workload.storm"))
 }
 
-/// The cells after the first, in the table's row for a workload.
+/// Finds the table row for `workload` under `heading` in `docs/challenges.md`, and returns its cells except
+/// the first.
 fn row(heading: &str, workload: &Workload) -> Vec<String> {
     let manual = std::fs::read_to_string("docs/challenges.md").expect("the manual");
     let section = manual.split_once(heading).expect("the heading").1;
@@ -42,7 +44,8 @@ fn row(heading: &str, workload: &Workload) -> Vec<String> {
     cells.split('|').map(str::trim).filter(|cell| !cell.is_empty()).map(str::to_owned).collect()
 }
 
-/// The longest of some times in ns, to a tenth of a second, as the manual writes it.
+/// Formats the longest of the given nanosecond durations as the manual does: in seconds, rounded up to a
+/// tenth.
 fn longest(times: impl Iterator<Item = u64>) -> String {
     times.max().map_or("none".to_owned(), |ns| format!("{} s", ns.div_ceil(100_000_000) as f64 / 10.0))
 }
@@ -112,7 +115,7 @@ fn the_storms_of_the_basic_runs_have_the_faults_that_the_manual_lists() {
             let sieges = run.tape.actions().len() - plans(run, storm_ms).count();
             assert_eq!(sieges, usize::from(name != "once" && (number - 2) % 9 < 6), "{name}, run {number}");
         }
-        // The solutions of these two have no messages.
+        // The solutions of `once` and `ids` send no messages between nodes, so there are none to slow down.
         let expected: &[&str] = match name {
             "once" => &["crash", "cut"],
             "ids" => &["ambush", "crash", "cut"],

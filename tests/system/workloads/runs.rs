@@ -1,4 +1,5 @@
-//! The runs of a submission: their faults, their history, their score, and what a hand changes.
+//! Tests the runs of a submission: their faults, operation histories and score, and the effect of manual
+//! interventions.
 
 use lightcone::analysis::history::{Action as Operation, History, Level};
 use lightcone::base::{Duration, NodeId};
@@ -49,7 +50,8 @@ fn the_siege_strikes_each_node_in_turn_and_the_score_runs_have_no_fault() {
     }
 }
 
-/// A call takes two rounds with two other nodes: 8 messages, and four links of 20 ms between two of 5 ms.
+/// A call takes two round trips to two other nodes, which is 8 messages. Its latency is four hops of 20 ms
+/// between nodes plus two hops of 5 ms for the client.
 #[test]
 fn the_score_of_a_quorum_register_is_what_its_rounds_cost() {
     let score = challenge::score(&spec(&text("register", "right")));

@@ -1,4 +1,5 @@
-//! The header line and the appended types of a workload, and texts that try to pass without doing the work.
+//! Tests the `workload` header directive, the types that a workload appends to a program, and programs that
+//! try to pass without doing the work.
 
 use std::process::Command;
 
@@ -7,7 +8,8 @@ use lightcone_course::challenge::{self, BreachKind, WORKLOADS};
 
 use super::{failure, finish, spec, text};
 
-/// A text whose nodes do not talk, with this body of `request`.
+/// Builds a program for `workload` whose nodes never message each other. `request` is the body of its request
+/// handler.
 fn alone(workload: &str, request: &str) -> String {
     format!(
         "// workload: {workload}
@@ -74,7 +76,7 @@ fn a_panic_and_a_texts_own_assertion_fail() {
 
 #[test]
 fn a_wrong_answer_is_shown_in_preference_to_an_earlier_missing_one() {
-    // Run 1 has too few calls for an id to come twice.
+    // Run 1 has too few calls to produce a duplicate id.
     let body = "self.disk += 1;
         if call.client == 0 && self.disk == 2 { return; }
         net.answer(call, Answer::Id(self.disk % 9 * 3 + net.me as u64));";
