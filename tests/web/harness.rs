@@ -61,14 +61,14 @@ impl LogicalClock for Misindexed {
 
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test)]
 #[cfg_attr(not(target_arch = "wasm32"), test)]
-fn lamport_keeps_one_law_and_vectors_both_until_there_is_an_attacker() {
+fn logical_clocks_meet_their_clock_conditions_unless_attacked() {
     assert_eq!(holds::<Lamport, Vector>(RUNS, false), [false, false, true, false, true, true]);
     assert_eq!(holds::<Lamport, Vector>(RUNS / 2, true), [false; 6]);
 }
 
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test)]
 #[cfg_attr(not(target_arch = "wasm32"), test)]
-fn a_fault_in_a_logical_clock_is_caught() {
+fn harness_detects_faulty_logical_clocks() {
     assert_eq!(holds::<Forgetful<Lamport>, Vector>(50, false)[2..], [false, false, true, true]);
     assert_eq!(holds::<Lamport, Forgetful<Vector>>(50, false)[2..5], [true, false, false]);
     assert_eq!(holds::<Lamport, Misindexed>(50, false)[2..], [true, false, true, false]);

@@ -121,7 +121,7 @@ mod native {
     use lightcone::{clocks, faults, scenes};
 
     #[test]
-    fn the_list_is_that_of_the_catalogues_and_their_runs() {
+    fn golden_hashes_match_native_runs_of_every_catalogue_entry() {
         let mut list = "// Written by `UPDATE_EXPECT=1 cargo test --test web`.\neach! {\n".to_owned();
         let mut add = |what: &str, id: &str, hashes: String| {
             let name = id.replace('-', "_");

@@ -13,7 +13,7 @@ use wasm_bindgen_test::wasm_bindgen_test;
 
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test)]
 #[cfg_attr(not(target_arch = "wasm32"), test)]
-fn golden_links_repeat_their_hash() {
+fn golden_links_reproduce_their_trace_hashes() {
     let lines: Vec<&str> =
         include_str!("../golden/links.txt").lines().filter(|line| !line.starts_with('#')).collect();
     assert!(!lines.is_empty());

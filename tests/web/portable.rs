@@ -12,7 +12,7 @@ use wasm_bindgen_test::wasm_bindgen_test;
 /// native code and WebAssembly: the standard library's differ on 3 to 10 % of inputs.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test)]
 #[cfg_attr(not(target_arch = "wasm32"), test)]
-fn shaped_draws_have_the_same_bits_in_both_worlds() {
+fn random_distributions_are_bit_identical_natively_and_in_wasm() {
     let chance = Chance::new(Seed(7), "portable");
     let fold = (0..50_000).fold(0_u64, |fold, nth| {
         let mut draw = chance.draw("test", Cause { from: NodeId(0), to: NodeId(1), nth, copy: 0, hop: 0 });
@@ -25,7 +25,7 @@ fn shaped_draws_have_the_same_bits_in_both_worlds() {
 /// A submission that passed in the browser is later graded on the command line, so both platforms must agree.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test)]
 #[cfg_attr(not(target_arch = "wasm32"), test)]
-fn a_submission_has_the_same_outcome_in_both_worlds() {
+fn submission_has_the_same_outcome_natively_and_in_wasm() {
     crate::install_interpreter();
     let texts = [
         include_str!("../challenges/once/right.txt"),

@@ -25,7 +25,7 @@ fn identity(problem: &Problem) -> String {
 /// learners have handed in.
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test)]
 #[cfg_attr(not(target_arch = "wasm32"), test)]
-fn problems_are_frozen() {
+fn generated_practice_problems_never_change() {
     let mut lines = String::new();
     for (kind, size) in Kind::KNOWN.into_iter().flat_map(|kind| Size::ALL.map(|size| (kind, size))) {
         let seeds = (0..24).chain([1 << 32, u64::MAX]);

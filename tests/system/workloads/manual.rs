@@ -51,7 +51,7 @@ fn longest(times: impl Iterator<Item = u64>) -> String {
 }
 
 #[test]
-fn the_table_of_the_stress_runs_is_true() {
+fn stress_runs_match_the_table_in_the_manual() {
     for workload in &WORKLOADS {
         let (name, (basic, stress)) = (workload.name, runs(workload));
         let counts = format!("{} + {}", basic.len(), stress.len());
@@ -81,7 +81,7 @@ fn the_table_of_the_stress_runs_is_true() {
 }
 
 #[test]
-fn the_storms_of_the_basic_runs_have_the_faults_that_the_manual_lists() {
+fn basic_runs_have_the_faults_listed_in_the_manual() {
     for workload in &WORKLOADS {
         let (name, basic) = (workload.name, runs(workload).0);
         let storms = &basic[1..basic.len() - 5];
@@ -126,7 +126,7 @@ fn the_storms_of_the_basic_runs_have_the_faults_that_the_manual_lists() {
 }
 
 #[test]
-fn a_stress_run_has_no_fault_that_the_header_leaves_out() {
+fn stress_runs_use_only_faults_allowed_by_the_header() {
     for workload in &WORKLOADS {
         for allowed in ["none", "crashes", "partitions"] {
             let header = format!("// workload: {}", workload.name);

@@ -10,7 +10,7 @@ use lightcone_course::challenge::{self, BreachKind, nth_run};
 use super::{failure, finish, spec, text};
 
 #[test]
-fn no_fault_touches_a_clients_link() {
+fn network_faults_do_not_affect_client_links() {
     let (base, mut struck) = (spec(&text("register", "right")), 0);
     for number in 2..30 {
         let ended = finish(&nth_run(&base, number));
@@ -30,7 +30,7 @@ fn no_fault_touches_a_clients_link() {
 }
 
 #[test]
-fn the_siege_strikes_each_node_in_turn_and_the_score_runs_have_no_fault() {
+fn lasting_faults_target_each_node_in_turn_and_scoring_runs_have_none() {
     let base = spec(&text("broadcast", "right"));
     let siege = |number| match nth_run(&base, number).tape.actions().last().map(|it| it.act.clone()) {
         Some(Act::Plan(Planned { until, fault, .. })) if until.0 > 500_000_000 => match fault {
@@ -53,13 +53,13 @@ fn the_siege_strikes_each_node_in_turn_and_the_score_runs_have_no_fault() {
 /// A call takes two round trips to two other nodes, which is 8 messages. Its latency is four hops of 20 ms
 /// between nodes plus two hops of 5 ms for the client.
 #[test]
-fn the_score_of_a_quorum_register_is_what_its_rounds_cost() {
+fn quorum_register_score_equals_the_cost_of_two_round_trips() {
     let score = challenge::score(&spec(&text("register", "right")));
     assert!(score.tenths == 80 && score.ms == 90 && !score.is_per_change, "{score}");
 }
 
 #[test]
-fn the_notes_of_a_run_are_its_history() {
+fn history_extracted_from_the_trace_matches_the_client_calls() {
     let ended = finish(&nth_run(&spec(&text("cas", "right")), 500));
     let (history, mut calls) = (History::with_failed_cas(ended.trace()), challenge::calls(&ended));
     calls.retain(|it| it.is_change() || it.answered.is_some());
@@ -84,7 +84,7 @@ fn the_notes_of_a_run_are_its_history() {
 }
 
 #[test]
-fn a_run_that_was_changed_by_hand_is_judged_by_the_rule_alone() {
+fn manually_modified_run_is_checked_for_safety_only() {
     let by_hand = |name: &str, acts: &[Act]| {
         let mut run = spec(&text("register", name));
         run.tape = Tape::new(acts.iter().map(|act| Action { after_turn: 0, act: act.clone() }).collect())
@@ -106,7 +106,7 @@ fn a_run_that_was_changed_by_hand_is_judged_by_the_rule_alone() {
 }
 
 #[test]
-fn a_failure_ends_at_the_offending_answer_and_needs_each_of_its_calls() {
+fn failing_run_ends_at_the_offending_reply_and_has_no_redundant_calls() {
     let failure = failure(&spec(&text("register", "wrong-no-write-back")));
     let ended = finish(&failure.run);
     let offending = failure.calls[*failure.breach.calls.last().expect("a call")].answered;
@@ -122,7 +122,7 @@ fn a_failure_ends_at_the_offending_answer_and_needs_each_of_its_calls() {
 }
 
 #[test]
-fn the_search_of_a_text_with_a_workload_tries_its_runs() {
+fn search_of_a_workload_program_finds_a_safety_violation() {
     let mut search =
         searcher::start(&spec(&text("ids", "wrong-counter-in-memory"))).expect("a run").expect("a search");
     let searched = std::iter::repeat_with(|| search.advance(1_000)).flatten().next();
@@ -130,7 +130,7 @@ fn the_search_of_a_text_with_a_workload_tries_its_runs() {
 }
 
 #[test]
-fn a_text_without_the_workload_leaves_the_failing_run() {
+fn removing_the_workload_discards_the_failing_run() {
     let run = failure(&spec(&text("ids", "wrong-counter-in-memory"))).run;
     let other = run.rewritten(lightcone::scenes::sandbox::DEFAULT).expect("a text");
     assert!(

@@ -29,7 +29,7 @@ impl Node {{
 const COUNT: &str = "self.disk += 1; let id = Answer::Id(self.disk * 3 + net.me as u64);";
 
 #[test]
-fn silence_fails_the_first_run_of_every_workload() {
+fn program_that_never_replies_fails_the_first_run_of_every_workload() {
     for workload in &WORKLOADS {
         let failure = failure(&spec(&alone(workload.name, "")));
         assert_eq!((failure.number, failure.breach.kind), (1, BreachKind::Owed), "{}", workload.name);
@@ -38,7 +38,7 @@ fn silence_fails_the_first_run_of_every_workload() {
 }
 
 #[test]
-fn an_answer_of_the_wrong_kind_fails() {
+fn reply_of_the_wrong_variant_fails_the_submission() {
     for (workload, answer, told) in [
         ("register", "Done", "calls Read and gets Done"),
         ("register", "Value(0)", "gets Value(0)"),
@@ -53,7 +53,7 @@ fn an_answer_of_the_wrong_kind_fails() {
 }
 
 #[test]
-fn the_first_answer_counts_and_one_to_no_call_is_ignored() {
+fn only_the_first_reply_counts_and_replies_to_unknown_calls_are_ignored() {
     let strays = "net.answer(Call { client: 9, number: call.number }, Answer::Id(0));
         net.answer(Call { client: call.client, number: 0 }, Answer::Id(0));";
     let right =
@@ -64,7 +64,7 @@ fn the_first_answer_counts_and_one_to_no_call_is_ignored() {
 }
 
 #[test]
-fn a_panic_and_a_texts_own_assertion_fail() {
+fn panic_or_failed_assertion_fails_the_submission() {
     let body = format!("{COUNT} net.answer(call, id);");
     let own = alone("ids", &body)
         + "fn always(nodes: &[Node]) { assert!(nodes.len() == 3 && nodes[1].disk < 2, \"two\"); }";
@@ -87,7 +87,7 @@ fn a_wrong_answer_is_shown_in_preference_to_an_earlier_missing_one() {
 }
 
 #[test]
-fn a_limit_ends_a_stress_run_without_a_failure_and_a_panic_fails_it() {
+fn resource_limit_ends_a_stress_run_early_but_a_panic_fails_it() {
     let after = |calls: u64, deed: &str| {
         spec(&alone("ids", &format!("{COUNT} if self.disk > {calls} {{ {deed} }} net.answer(call, id);")))
     };
@@ -99,7 +99,7 @@ fn a_limit_ends_a_stress_run_without_a_failure_and_a_panic_fails_it() {
 }
 
 #[test]
-fn a_header_that_does_not_fit_is_refused_with_its_line() {
+fn invalid_workload_header_is_rejected_with_its_line() {
     let right = text("register", "right");
     let with = |line: &str| right.replace("// workload: register", &format!("// workload: register\n{line}"));
     for (text, line, told) in [
@@ -124,14 +124,14 @@ fn a_header_that_does_not_fit_is_refused_with_its_line() {
 }
 
 #[test]
-fn a_comment_that_names_no_workload_changes_no_run() {
+fn unrelated_workload_comment_does_not_affect_an_ordinary_program() {
     let run = spec(&format!("// workload: heavy\n{}\nstruct Call;", sandbox::DEFAULT));
     assert!(run.workload().is_none());
     assert_eq!(finish(&run).trace().hash(), finish(&spec(sandbox::DEFAULT)).trace().hash());
 }
 
 #[test]
-fn the_faults_line_leaves_faults_out_and_a_pass_says_so() {
+fn faults_directive_restricts_the_faults_and_the_result_reports_it() {
     let text = text("ids", "wrong-counter-in-memory").replace(": ids", ": ids\n// faults: reliable");
     let tried = challenge::passes(&spec(&text), None).expect("nothing crashes").tried;
     assert!(
@@ -141,7 +141,7 @@ fn the_faults_line_leaves_faults_out_and_a_pass_says_so() {
 }
 
 #[test]
-fn each_download_compiles_and_runs_as_its_text() {
+fn downloaded_solutions_compile_and_give_the_same_trace() {
     let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("workloads");
     std::fs::create_dir_all(&folder).expect("a folder for the test");
     let mut main = "#![allow(dead_code)]\nfn main() {}\n".to_owned();
