@@ -1,4 +1,5 @@
-//! Free play: every scene of up to five nodes and every kind of program on a board, and its address.
+//! Tests free play, in which the user picks every move, on all scenes of up to five nodes and all kinds of
+//! program, including its URLs.
 
 use lightcone::app::puzzle::free::{self, FreePlay, goals};
 use lightcone::app::puzzle::{Address, Game, GameMsg, Mood};
@@ -32,7 +33,7 @@ fn with_all_faults(mut run: RunSpec) -> RunSpec {
     run
 }
 
-/// Goes through the address's text, as the page does.
+/// Opens a free-play game after round-tripping `address` through its URL fragment, as the page does.
 fn open(address: Address) -> (FreePlay, Game) {
     let Route::Step(address) = Route::parse(&Route::Step(address).to_fragment(), &|_| None) else {
         panic!("no Step")
@@ -47,7 +48,7 @@ fn waiting(board: &Board) -> Vec<MessageRef> {
     board.waiting().iter().map(|message| message.name).collect()
 }
 
-/// Makes a move, and checks that its column holds that move and nothing else.
+/// Plays a move, and asserts that the new board column contains only the events caused by that move.
 fn play_lawfully(board: &mut Board, made: Move, at: &str) {
     let (before, cue) = (waiting(board), board.cue());
     let timer = made.node().and_then(|node| board.timer(node));
@@ -94,7 +95,7 @@ fn play_lawfully(board: &mut Board, made: Move, at: &str) {
     assert_eq!(gone, Vec::from_iter(made.message().filter(|_| made.verb() != Verb::Copy)), "{at}");
 }
 
-/// Mostly lets something happen, so that a game gets far.
+/// Picks a random legal move. Faults are chosen only one time in six, so that the game makes progress.
 fn any_move(board: &Board, draw: &mut Draw) -> Option<Move> {
     let is_fault = |offer: &Move| matches!(offer.verb(), Verb::Lose | Verb::Copy | Verb::Restart);
     let (faults, others): (Vec<Move>, Vec<Move>) = board.offers().into_iter().partition(is_fault);
@@ -125,7 +126,7 @@ fn check_game(run: &RunSpec, name: &str, moves: usize) {
 }
 
 #[test]
-fn in_every_small_scene_only_what_is_tapped_happens_and_the_lab_shows_the_same_run() {
+fn moves_in_small_scenes_have_no_side_effects_and_replay_in_the_lab() {
     let all = Vec::from_iter(
         scenes::CATALOGUE
             .iter()
@@ -156,7 +157,7 @@ fn in_every_small_scene_only_what_is_tapped_happens_and_the_lab_shows_the_same_r
 }
 
 #[test]
-fn so_it_is_in_programs_with_calm_traitors_or_a_workload() {
+fn free_play_supports_calm_periods_traitors_and_workloads() {
     let calm = program(&format!("// calm: 300 ms\n{}", sandbox::DEFAULT));
     check_game(&with_all_faults(calm.clone()), "calm", 30);
     for name in ["pbft", "pbft-named-fifo", "once", "broadcast", "register"] {
@@ -184,7 +185,7 @@ fn an_early_timer_breaks_the_default_program_and_hints_lead_to_a_failure() {
 }
 
 #[test]
-fn a_full_inbox_has_pages_that_hold_every_message_and_a_game_has_an_end() {
+fn full_inbox_is_paginated_and_game_length_is_capped() {
     let mut game = open(free::address(&scene("heartbeats"))).1;
     while let Some(made) = game.board().offers().into_iter().rfind(|offer| offer.verb() == Verb::Ring) {
         game.update(GameMsg::Play(made));
@@ -210,16 +211,16 @@ fn a_full_inbox_has_pages_that_hold_every_message_and_a_game_has_an_end() {
 }
 
 #[test]
-fn a_scene_tells_the_claim_that_a_game_has_broken() {
+fn caption_reports_a_violated_claim() {
     let mood = |game: &str| FreePlay::read(game).expect("a scene").game().0.caption().mood;
-    // With another dial the run has no goal.
+    // With a non-default dial, the run has no predefined goal.
     let run = free::address(&scene("thruster").with_dials(&[("thruster.window", "1")]).expect("a dial")).game;
     assert_eq!(mood(&format!("{run}/s-c0.1.0-d0.1.0")), Mood::Plain);
     assert_eq!(mood(&format!("{run}/s-c0.1.0-d0.1.0-d0.1.0.1")), Mood::Harm);
 }
 
 #[test]
-fn every_listed_run_is_won_in_a_few_moves() {
+fn every_predefined_goal_is_reachable_in_a_few_moves() {
     let wins = [
         "thruster/s-c0.1.0-d0.1.0-d0.1.0.1",
         "answer-first/s-d0.1.0-d1.2.0",
@@ -239,7 +240,7 @@ fn every_listed_run_is_won_in_a_few_moves() {
 }
 
 #[test]
-fn a_budget_goes_into_the_address_and_lets_a_hint_clear_a_right_program() {
+fn move_budget_is_stored_in_the_url_and_bounds_the_hint_search() {
     let budget = Budget { losses: 1, rings: Some(2), ..Budget::default() };
     let play = FreePlay::read("sandbox/t0-c0.1.0-d0.1.0").expect("a scene");
     let address = play.address_within(budget, &play.game().0);
@@ -281,7 +282,7 @@ fn a_bad_address_says_what_is_wrong() {
 }
 
 #[test]
-fn free_play_goes_on_from_the_run_in_the_lab_unless_that_is_over() {
+fn free_play_continues_an_unfinished_lab_run() {
     let mut lab = Model::new(scenes::find("crossed-letters").expect("a scene"));
     let arrived =
         |trace: &lightcone::sim::Trace| trace.message_ids().flat_map(|it| trace.arrivals(it)).count();

@@ -1,15 +1,15 @@
-//! Acts that a stranger's link may hold, and that are refused. Random ones are tried in `tests/sweeps/hostile.rs`.
+//! Checks that invalid acts from an untrusted link are rejected. `tests/sweeps/hostile.rs` tries random ones.
 
 use lightcone::app::Model;
 use lightcone::base::{Duration, NodeId, TrueTime};
 use lightcone::scenes::sandbox;
 use lightcone::sim::{Act, Disruption, MessageRef, Planned};
 
-/// The longest time that a plan may name: 50 days.
+/// The maximum time allowed in a planned fault, in nanoseconds (50 days).
 const MOST: u64 = 50 * 24 * 60 * 60 * 1_000_000_000;
 
 #[test]
-fn an_impossible_plan_is_refused_with_its_reason() {
+fn invalid_planned_fault_is_rejected_with_a_reason() {
     let engine = Model::new(&sandbox::SCENE).link().spec.start();
     let check = |from, until, fault| {
         engine.check(&Act::Plan(Planned { from: TrueTime(from), until: TrueTime(until), fault }))

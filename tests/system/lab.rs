@@ -1,4 +1,4 @@
-//! The Lab: its menu, playback and claims, and a lesson in it.
+//! Tests of the Lab (the page with all controls): its scene menu, playback, claims, and lessons opened in it.
 
 use std::collections::BTreeSet;
 
@@ -15,7 +15,8 @@ use lightcone::sim::{Act, EventKind};
 
 use crate::instruments::{DESKTOP, PHONE, texts};
 
-/// The Lab after a step that draws only some lanes, for each lesson that has one.
+/// Yields a model for each lesson with a step that hides some nodes' lanes. Each model has opened that step
+/// and then switched to the Lab.
 fn after_hiding_lanes() -> impl Iterator<Item = Model> {
     syllabus::topics().filter_map(|topic| {
         let staged = crate::course::lesson(topic.id);
@@ -33,7 +34,7 @@ fn after_hiding_lanes() -> impl Iterator<Item = Model> {
 }
 
 #[test]
-fn a_steps_lanes_and_text_last_until_its_run_is_changed() {
+fn lab_keeps_the_lesson_step_view_until_the_run_is_modified() {
     let mut checked = 0;
     for mut model in after_hiding_lanes() {
         let (id, of_step) = (model.scene().id, model.view.lanes.clone());
@@ -51,7 +52,7 @@ fn a_steps_lanes_and_text_last_until_its_run_is_changed() {
 }
 
 #[test]
-fn the_shops_order_is_framed_lit_and_explained_until_the_run_goes_on() {
+fn shop_order_is_highlighted_and_explained_until_the_run_advances() {
     let mut play = Playground::new(Dares::restore(""), true);
     play.update(PlayMsg::Flip(Flip::Fault(0, true)));
     (0..300).for_each(|_| play.update(PlayMsg::Tick(Duration::millis(100))));
@@ -76,7 +77,7 @@ fn the_shops_order_is_framed_lit_and_explained_until_the_run_goes_on() {
 }
 
 #[test]
-fn a_lessons_program_keeps_its_icons_on_the_lanes_and_in_free_play() {
+fn lesson_program_keeps_its_icons_in_the_diagram_and_in_free_play() {
     let staged = crate::course::lesson("paxos");
     let mut model = crate::course::opening(&staged);
     let step = staged.ids.nearest("mend-acceptor");
@@ -102,7 +103,7 @@ fn chosen(id: &str, is_calm: bool) -> Model {
     model
 }
 
-/// Plays to the end in frames of 100 ms, and counts them.
+/// Plays the run to the end in 100 ms frames, calling `look` before each frame. Returns the number of frames.
 fn play(model: &mut Model, mut look: impl FnMut(&Model)) -> u32 {
     let mut frames = 0;
     while model.is_moving() {
@@ -114,18 +115,19 @@ fn play(model: &mut Model, mut look: impl FnMut(&Model)) -> u32 {
 }
 
 #[test]
-fn the_menu_has_each_scene_and_lesson_once_and_each_opens_playing() {
+fn menu_lists_each_scene_and_lesson_once_and_starts_playback() {
     let groups = menu::groups(&Model::new(scenes::OPENING));
     let ids: Vec<&str> = groups.iter().flat_map(|(_, entries)| entries).map(|(id, _)| id.as_str()).collect();
     let mut all: BTreeSet<_> =
         scenes::ALL.iter().map(|scene| scene.id).chain(syllabus::topics().map(|topic| topic.id)).collect();
-    // The lesson `delivery` runs programs. The other legacy scenes have successors.
+    // `delivery` stays in the menu as a lesson that runs sandbox programs. The other legacy scenes have been
+    // replaced.
     all.retain(|id| !scenes::is_legacy(id) || *id == "delivery");
     assert!(chosen("delivery", false).program().is_some());
     assert_eq!((ids.len(), ids.iter().copied().collect()), (all.len(), all));
     for id in ids {
         let model = chosen(id, false);
-        // The opening scene is shown whole.
+        // The opening scene, `debris`, shows its complete run instead of playing it.
         assert!(model.is_moving() == (id != "debris") && !model.trace().is_empty(), "{id}");
         assert_ne!(screen::caption(&model).text, "Nothing has happened yet.", "{id}");
         assert_eq!(menu::chosen(&model), id);
@@ -143,11 +145,11 @@ fn a_legacy_scene_is_in_the_menu_while_it_is_on_screen() {
 }
 
 #[test]
-fn playback_and_forecast_agree_with_the_plain_run() {
+fn playback_and_forecast_match_a_direct_engine_run() {
     for scene in scenes::ALL {
         let (mut model, mut plain) = (chosen(scene.id, false), RunSpec::of(scene).start());
         if model.scene().id != scene.id {
-            // Its entry in the menu opens the lesson's program.
+            // This scene's menu entry opens the lesson's program instead, so open the scene directly.
             model = Model::new(scene);
             lightcone::app::shell::fill_lab(&mut model);
         }
@@ -169,7 +171,7 @@ fn playback_and_forecast_agree_with_the_plain_run() {
 }
 
 #[test]
-fn the_caption_tells_the_harm_from_the_second_burn_on() {
+fn caption_reports_the_failure_after_the_duplicate_burn() {
     let mut seen = BTreeSet::new();
     play(&mut chosen("thruster", false), |model| {
         let burns = model.trace().events().filter(|event| model.trace().label(*event) == "burned 1").count();
@@ -180,7 +182,7 @@ fn the_caption_tells_the_harm_from_the_second_burn_on() {
 }
 
 #[test]
-fn each_broken_promise_is_told_and_leads_to_the_turn_that_broke_it() {
+fn violated_claims_are_reported_and_link_to_the_violating_turn() {
     let mut checked = 0;
     for scene in scenes::ALL {
         let mut model = chosen(scene.id, true);
@@ -207,7 +209,7 @@ fn each_broken_promise_is_told_and_leads_to_the_turn_that_broke_it() {
 }
 
 #[test]
-fn the_caption_follows_the_switches() {
+fn caption_updates_when_faults_are_toggled() {
     let mut model = chosen("switches", true);
     for (fault, says) in [("reliable", "Ann is left waiting."), ("latency", "Ann's goods come late.")] {
         assert_eq!(screen::caption(&model).text, "The run ends with every claim kept.");
@@ -218,7 +220,7 @@ fn the_caption_follows_the_switches() {
 }
 
 #[test]
-fn no_scene_opens_with_its_events_in_one_column() {
+fn first_events_of_every_scene_are_spread_along_the_time_axis() {
     let groups = menu::groups(&Model::new(scenes::OPENING));
     let mut crowded = Vec::new();
     for (id, _) in groups.iter().flat_map(|(_, entries)| entries) {
@@ -229,12 +231,13 @@ fn no_scene_opens_with_its_events_in_one_column() {
             let (trace, lanes) = (model.trace(), model.view.drawn_lanes());
             let shown = trace.events().filter(|it| lanes.is_empty() || lanes.contains(&trace.node(*it)));
             let instants: Vec<f64> = shown.map(|event| trace.at(event).0 as f64).collect();
-            // What happens within a fifth of a millisecond is simultaneous, and shares a column.
+            // Events within 0.2 ms of each other count as simultaneous and may share a column.
             let (first, last) = instants.first().zip(instants.last()).filter(|(a, b)| *b - *a > 2e5)?;
             let frame = cache.stage(&model, &model.lab_view(DESKTOP), 0.0).picture.frame;
             Some((frame.x(*last) - frame.x(*first)) / (frame.right - frame.left))
         };
-        // The share of the axis between the first event and the last, in the first turns.
+        // For each of the first few turns, the fraction of the time axis between the first event and the
+        // last.
         let shares: Vec<f64> = (1..100).filter_map(spread).take(8).collect();
         if shares.iter().any(|share| *share < 0.05) || shares.get(7).is_none_or(|share| *share < 0.4) {
             crowded.push(format!("{id}: {shares:.2?}"));
@@ -244,7 +247,7 @@ fn no_scene_opens_with_its_events_in_one_column() {
 }
 
 #[test]
-fn the_picture_tells_vector_stamps_from_a_programs_own_vectors_where_they_differ() {
+fn diagram_notes_when_vector_timestamps_differ_from_program_vectors() {
     for (id, clock, differs) in [
         ("clock-sync", "vector", true),
         ("clock-sync", "lamport", false),
@@ -275,7 +278,7 @@ fn switch_off(model: &mut Model, fault: &str) -> String {
 }
 
 #[test]
-fn undo_takes_back_each_kind_of_change_and_stays_at_the_instant() {
+fn undo_reverts_each_kind_of_change_and_preserves_the_time() {
     let changes: [fn(&mut Model); 4] = [
         |model| _ = switch_off(model, "reliable"),
         |model| (1..4).for_each(|n| model.update(Msg::Dial("reliable.loss".to_owned(), n * 1_000))),
@@ -304,7 +307,7 @@ fn undo_takes_back_each_kind_of_change_and_stays_at_the_instant() {
 }
 
 #[test]
-fn a_flip_tells_its_messages_and_claims_or_that_it_did_nothing() {
+fn enabling_a_fault_reports_its_effect_on_messages_and_claims() {
     for (id, fault, says) in [
         ("clock-sync", "secure", "delayed. Now broken: "),
         ("constellation", "administrator", "Orion's clock 18 s ahead. That hides the failure"),
@@ -321,7 +324,7 @@ fn a_flip_tells_its_messages_and_claims_or_that_it_did_nothing() {
 }
 
 #[test]
-fn the_long_run_shows_one_round_with_slanted_arrows_and_one_kind_of_vector() {
+fn long_clock_sync_run_shows_one_uncluttered_round_at_a_time() {
     let (mut model, mut cache) = (chosen("clock-sync", true), PictureCache::default());
     clock::choose(&mut model, "vector".to_owned());
     for turn in [5, 8, 14, 200, 780] {
@@ -343,7 +346,7 @@ fn the_long_run_shows_one_round_with_slanted_arrows_and_one_kind_of_vector() {
 }
 
 #[test]
-fn a_lessons_program_is_told_in_the_lessons_terms_and_gets_the_chosen_stamps() {
+fn lesson_program_uses_the_lesson_wording_and_the_selected_clock() {
     let mut model = chosen("constellation", true);
     assert_eq!(
         (menu::title(&model), clock::choices(&model).chosen.as_str()),
@@ -362,14 +365,14 @@ fn a_lessons_program_is_told_in_the_lessons_terms_and_gets_the_chosen_stamps() {
 }
 
 #[test]
-fn a_forgery_is_not_called_a_replay() {
+fn forged_message_is_not_labelled_as_a_replay() {
     let mut model = chosen("logical-clocks", true);
     switch_off(&mut model, "secure");
     assert_eq!(model.broken().iter().find(|it| it.fault == Some("secure")).expect("a mark").says, "forged");
 }
 
 #[test]
-fn the_map_gives_a_card_to_the_satellite_that_the_caption_names() {
+fn map_shows_a_card_for_the_satellite_named_in_the_caption() {
     let mut model = chosen("telemetry", true);
     play(&mut model, |_| {});
     assert!(screen::caption(&model).text.contains("Vega"));

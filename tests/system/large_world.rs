@@ -1,4 +1,5 @@
-//! Laws of the large world, held against the engine and the trace: for the shop frame by frame, and for all small scenes.
+//! Checks the large *World* view (the network diagram) against the engine and the trace, frame by frame for
+//! the shop and at several points for every small scene.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,7 +24,7 @@ fn switches(faults: &[&str], defences: &[Defence]) -> Switches {
     }
 }
 
-/// Shows the frames of the shop's first seconds.
+/// Simulates the shop scene for `seconds` seconds and calls `look` with each rendered frame.
 fn play(switches: Switches, size: (f64, f64), seconds: u64, mut look: impl FnMut(&Engine, &ShopWorld)) {
     let spec = shop::round(1, switches);
     let (mut engine, mut ahead, mut ledger) = (spec.start(), spec.start(), Ledger::new(switches));
@@ -43,7 +44,7 @@ fn figures<'a>(drawing: &'a Drawing, class: &'a str) -> impl Iterator<Item = &'a
     drawing.layers.iter().flatten().filter(move |figure| figure.class == class)
 }
 
-/// The middle and radius of a node's disc.
+/// Returns the centre and radius of the circle that represents a node.
 fn disc(drawing: &Drawing, node: NodeId) -> (Point, f64) {
     let card = figures(drawing, "node-card").find(|figure| figure.hit == Some(Hit::Node(node)));
     match card.expect("a card").shapes[1].0 {
@@ -53,7 +54,7 @@ fn disc(drawing: &Drawing, node: NodeId) -> (Point, f64) {
 }
 
 fn assert_within_frame(drawing: &Drawing, case: &str) {
-    // An agency's outline stands off its nodes, and may run along the edge.
+    // An agency's outline is drawn with a margin around its nodes, so it may run along the edge of the frame.
     for figure in drawing.layers.iter().flatten().filter(|figure| figure.class != "agency") {
         let corners = |at: Point, x: f64, y: f64| vec![at, Point::new(at.x + x, at.y + y)];
         let points = figure.shapes.iter().flat_map(|(shape, _)| match shape {
@@ -86,7 +87,7 @@ fn the_shop_stays_within_its_frame() {
 }
 
 #[test]
-fn messages_of_overlapping_orders_seldom_cover_each_other() {
+fn messages_of_concurrent_orders_rarely_overlap() {
     for size in [USUAL, (374.0, 250.0)] {
         let (mut drawn, mut covered) = (0, 0);
         play(switches(&["reliable", "latency"], &[Defence::Retry, Defence::Key]), size, 30, |_, world| {
@@ -101,7 +102,7 @@ fn messages_of_overlapping_orders_seldom_cover_each_other() {
 }
 
 #[test]
-fn what_is_delivered_is_drawn_arriving_and_nothing_lost_or_queued_is() {
+fn only_delivered_messages_are_drawn_reaching_the_receiver() {
     for fault in ["reliable", "bandwidth", "topology", "administrator"] {
         let (mut arrived, mut fallen, mut states) = (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());
         play(switches(&[fault], &[Defence::Retry, Defence::Key]), USUAL, 30, |engine, world| {
@@ -137,7 +138,7 @@ fn what_is_delivered_is_drawn_arriving_and_nothing_lost_or_queued_is() {
 }
 
 #[test]
-fn each_flip_shows_at_once_in_its_own_way_and_goes_when_flipped_back() {
+fn each_switch_has_an_immediate_distinct_and_reversible_visual_effect() {
     let flips = (0..8).flat_map(|nth| {
         [
             [true, false].map(|on| Flip::Fault(nth, on)),
@@ -173,7 +174,7 @@ fn the_firewall_is_closed_while_the_bank_is_cut_off() {
 }
 
 #[test]
-fn every_small_scene_has_discs_and_pipes_that_keep_apart_and_within_the_frame() {
+fn small_scenes_fit_the_frame_without_overlapping_nodes() {
     for scene in scenes::ALL {
         let mut model = Model::new(scene);
         if model.engine().topology().places.len() > 7 {
@@ -215,7 +216,7 @@ fn every_small_scene_has_discs_and_pipes_that_keep_apart_and_within_the_frame() 
 }
 
 #[test]
-fn a_node_sees_neither_faults_nor_traffic() {
+fn node_viewpoint_hides_faults_and_messages_in_flight() {
     let mut model = Model::new(&shop::SCENE);
     for fault in shop::FALLACIES {
         model.update(Msg::Assume(fault.to_owned(), false));

@@ -1,4 +1,5 @@
-//! Lessons name nodes and labels as the page shows them, ids keep their meaning, and a file's errors come at once.
+//! Tests that lessons can refer to nodes and labels by their display names, that IDs keep their meaning, and
+//! that all errors in a lesson file are reported together.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -11,10 +12,11 @@ use lightcone::scenes::lesson::{Listing, Names, Pick, StagedLesson, id_of, sylla
 use lightcone::scenes::{self, RunSpec, Scene};
 use lightcone::sim::{Engine, Settings};
 
-/// So many turns are played of a run with one setting changed. A lesson's own runs are played to the end.
+/// Maximum number of turns to simulate for a scene with one setting changed. Runs used by lessons are
+/// simulated to the end.
 const TURNS: u64 = 1_500;
 
-/// The built-in lessons and their released copies, by the paths of their files.
+/// Returns the built-in lessons and their released copies, each with its file path.
 fn lessons() -> Vec<(String, StagedLesson)> {
     let released = std::fs::read_dir("www/editions/9f2a4489").expect("the released lessons");
     let released =
@@ -23,7 +25,8 @@ fn lessons() -> Vec<(String, StagedLesson)> {
     ids.map(|id| (crate::course::lesson_path(&id), crate::course::lesson(&id))).collect()
 }
 
-/// A scene's own run with each choice, each end of a dial, and each switch.
+/// Returns variants of a scene's default run that change one setting each. They cover every choice, both
+/// extremes of every numeric dial, and every fault switch.
 fn variants(scene: &'static Scene) -> Vec<RunSpec> {
     let (own, mut changes) = (RunSpec::of(scene), Vec::new());
     for dial in scene.dials {
@@ -45,13 +48,13 @@ fn variants(scene: &'static Scene) -> Vec<RunSpec> {
     changes.into_iter().filter_map(changed).collect()
 }
 
-/// What the runs of a scene have shown.
+/// The labels and name resolution problems found in the runs of one scene.
 #[derive(Default)]
 struct Seen {
     words: BTreeSet<String>,
-    /// Shown names that do not lead to their event or node.
+    /// Display names that do not resolve to the event or node that they belong to.
     shadowed: BTreeSet<String>,
-    /// Ids that lead elsewhere than before.
+    /// Label IDs that no longer resolve to themselves.
     changed: BTreeSet<String>,
     reworded: usize,
 }
@@ -91,11 +94,13 @@ impl Seen {
     }
 }
 
-/// Each scene but the sandbox, whose words are shown as they are written.
+/// The labels and naming problems found in each scene, with the scene's ID. Excludes the sandbox, whose
+/// labels are displayed verbatim.
 static SEEN: LazyLock<Vec<(&str, Seen)>> = LazyLock::new(|| {
     let mut runs: Vec<RunSpec> = scenes::ALL.iter().map(|scene| RunSpec::of(scene)).collect();
     let key = |run: &RunSpec| (run.scene.id, run.seed, run.settings().clone(), run.tape.clone());
-    // A label stays in the table when a lesson stops showing it, since teachers' copies may name it.
+    // A label stays in the table after the lessons stop showing it, since teachers' copies may still refer to
+    // it.
     let last_release =
         std::fs::read_dir("www/editions/9f7210a0").expect("the released lessons").map(|file| {
             let id = id_of(&file.expect("a file").file_name().to_string_lossy());
@@ -120,10 +125,11 @@ static SEEN: LazyLock<Vec<(&str, Seen)>> = LazyLock::new(|| {
 });
 
 #[test]
-fn the_table_has_the_labels_of_each_scene() {
+fn label_table_matches_the_labels_used_by_each_scene() {
     let listed = |word: &str| {
         let word = word.trim_start_matches('~');
-        // A program may write a measured value into its word, which is then shown as it is.
+        // A program may put a measured value in a label. Such labels are displayed verbatim and are not
+        // listed.
         let is_measured = word.contains(|it: char| it.is_ascii_digit())
             && !lightcone_engine::LABELS.contains(&format!("\n{}: ", word.replace(':', ";")));
         (!is_measured || word.contains("{}")) && !word.is_empty()
@@ -138,7 +144,7 @@ fn the_table_has_the_labels_of_each_scene() {
 }
 
 #[test]
-fn in_every_scene_each_id_means_itself_and_each_shown_name_its_node_or_event() {
+fn ids_and_display_names_resolve_correctly_in_every_scene() {
     let mut shadowed = String::new();
     for (scene, seen) in SEEN.iter() {
         assert!(seen.changed.is_empty(), "{scene}: {:?}", seen.changed);
@@ -149,7 +155,7 @@ fn in_every_scene_each_id_means_itself_and_each_shown_name_its_node_or_event() {
 }
 
 #[test]
-fn no_label_of_a_built_in_or_released_lesson_is_read_as_another() {
+fn labels_in_built_in_and_released_lessons_resolve_to_themselves() {
     let (mut read, mut changed) = (0, BTreeSet::new());
     for (file, staged) in lessons() {
         let text = std::fs::read_to_string(&file).expect("a lesson");
@@ -184,7 +190,7 @@ fn step(scene: &str, lines: &str) -> String {
 }
 
 #[test]
-fn a_step_reads_the_same_in_shown_names_as_in_ids() {
+fn step_parses_identically_with_display_names_and_with_ids() {
     for (scene, shown, ids) in [
         (
             "addresses",
@@ -215,7 +221,7 @@ fn a_step_reads_the_same_in_shown_names_as_in_ids() {
 }
 
 #[test]
-fn what_is_listed_for_a_scene_can_be_written_in_a_lesson() {
+fn every_name_listed_for_a_scene_is_accepted_in_a_lesson() {
     for scene in scenes::ALL {
         let listing = Listing::of(&RunSpec::of(scene));
         assert!(!listing.nodes.is_empty() && !listing.events.is_empty(), "{}", scene.id);
@@ -229,7 +235,7 @@ fn what_is_listed_for_a_scene_can_be_written_in_a_lesson() {
         ] {
             lines.extend(names.iter().map(|name| format!("\n{key}: {}", name.written)));
         }
-        // A card shows four rows at most.
+        // A card shows at most four rows.
         let first_rows = |card: &str| card.split(", ").take(4).collect::<Vec<_>>().join(", ");
         lines.extend(listing.cards.iter().map(|card| format!("\ncards: {}", first_rows(&card.written))));
         let staged = lesson_file::read("own.md", &step(scene.id, &lines))
@@ -245,7 +251,7 @@ fn what_is_listed_for_a_scene_can_be_written_in_a_lesson() {
 }
 
 #[test]
-fn all_errors_of_a_file_come_at_once_each_with_the_nearest_names() {
+fn linter_reports_all_errors_together_with_name_suggestions() {
     let text = "\
 # Moving
 
@@ -314,7 +320,7 @@ picture: waits; by = Karol
 }
 
 #[test]
-fn a_node_or_label_keeps_the_name_under_which_it_was_shown() {
+fn former_display_names_of_nodes_and_labels_still_resolve() {
     let names = |id| Names::of(&RunSpec::of(scenes::find(id).unwrap()));
     assert_eq!(names("ghost").node("Record").unwrap(), names("ghost").node("Storage").unwrap());
     for text in ["ran 1 for Bob", "ran Bob's call 1"] {
@@ -323,7 +329,7 @@ fn a_node_or_label_keeps_the_name_under_which_it_was_shown() {
 }
 
 #[test]
-fn the_text_on_an_arrow_leads_to_its_label() {
+fn linter_suggests_the_message_label_when_given_its_arrow_text() {
     let listing = Listing::of(&RunSpec::of(scenes::find("addresses").unwrap()));
     let record = listing.events.iter().find(|it| it.written == "send \"record\" at Directory").unwrap();
     assert_eq!(record.about, "its arrow says “address”");
@@ -334,7 +340,7 @@ fn the_text_on_an_arrow_leads_to_its_label() {
 }
 
 #[test]
-fn settings_with_a_comma_between_them_are_told_the_separator() {
+fn linter_suggests_semicolons_for_comma_separated_settings() {
     let text = step("in-doubt", "set: in-doubt.third = no, in-doubt.crash = never\nuntil: the end");
     let report = lesson_file::lint("own.md", &text).to_string();
     assert!(report.contains("contains several settings; put `;` between them"), "{report}");
@@ -342,7 +348,7 @@ fn settings_with_a_comma_between_them_are_told_the_separator() {
 }
 
 #[test]
-fn a_line_that_cannot_be_read_draws_no_further_error() {
+fn malformed_line_causes_no_cascading_errors() {
     let lesson = include_str!("../../examples/retries.md");
     for (line, text) in (1..).zip(lesson.lines()) {
         let Some((key, value)) = text.split_once(": ").filter(|_| (15..=34).contains(&line)) else {

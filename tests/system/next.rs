@@ -1,4 +1,5 @@
-//! The next thing: a learner who follows only it, and one who comes back.
+//! Tests which activity is suggested next, both for a learner who follows every suggestion and for a
+//! returning learner.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,9 +24,10 @@ use crate::games;
 struct Profile {
     stored: BTreeMap<String, String>,
     listed: Vec<&'static str>,
-    /// The puzzles that are played move by move. The others are only marked as won.
+    /// The puzzles that the test plays move by move. All other puzzles are only marked as won.
     puzzles: Vec<Puzzle>,
-    /// The assumptions that were switched off, the messages that were drawn, and the moves that were stepped.
+    /// The IDs of the assumptions that the learner switched off. `drawn` counts the messages that the learner
+    /// drew, and `stepped` the puzzle moves played.
     switched: BTreeSet<&'static str>,
     drawn: usize,
     stepped: usize,
@@ -49,7 +51,8 @@ impl Profile {
         self.ask(|learner| learner.route(learner.next(None)).to_fragment())
     }
 
-    /// Opens a thing's address, and stores what its screen does at the end.
+    /// Completes an item of the learning path: opens its route, and stores the progress that its screen would
+    /// save.
     fn finish(&mut self, thing: Thing) {
         let route = Route::parse(&self.ask(|learner| learner.route(thing)).to_fragment(), &|_| None);
         let (name, value) = match (thing, route) {
@@ -94,7 +97,8 @@ impl Profile {
         self.stored.insert(name, value);
     }
 
-    /// Follows the Lab's button and does each task, until the button leads to the harness. Returns the ticks.
+    /// Completes each Lab task and presses the caption's button, until that button leads to
+    /// `Onward::Harness`. Returns the space-separated IDs of the completed tasks.
     fn rescue(&mut self) -> String {
         let mut model = Model::new(&SCENE);
         debris::show_whole(&mut model);
@@ -132,7 +136,8 @@ impl Profile {
         }
     }
 
-    /// What the button leads through, up to `end`. A later visit agrees with it at each thing.
+    /// Follows the suggested activities from `next` until `end` is suggested, and returns those visited.
+    /// Asserts that a returning learner would get the same suggestions, apart from recaps.
     fn follow(&mut self, mut next: Thing, end: Thing) -> Vec<Thing> {
         let mut met = Vec::new();
         while next != end {
@@ -148,7 +153,7 @@ impl Profile {
     }
 }
 
-/// A word for each thing.
+/// Returns the short names of the given learning path items, separated by spaces.
 fn names(things: &[Thing]) -> String {
     let name = |thing: &Thing| match *thing {
         Thing::Dare(dare) => dare.id().to_owned(),
@@ -161,7 +166,7 @@ fn names(things: &[Thing]) -> String {
 }
 
 #[test]
-fn the_button_leads_through_the_module_in_which_the_learner_switches_draws_and_steps() {
+fn next_button_leads_through_every_activity_of_the_learning_path() {
     let puzzles = games::puzzles().into_iter().filter(|puzzle| puzzle.id == "oven").collect();
     let mut profile = Profile { puzzles, ..Profile::default() };
     assert!(!profile.ask(|learner| learner.has_begun()));
@@ -186,7 +191,7 @@ fn the_button_leads_through_the_module_in_which_the_learner_switches_draws_and_s
 }
 
 #[test]
-fn the_lab_needs_eight_ticks_and_can_be_passed() {
+fn lab_requires_all_eight_tasks_but_can_be_skipped() {
     let mut profile = Profile::of(&[(debris::TICKS, &Vec::from_iter(fallacies().skip(1)).join(" "))]);
     profile.finish(Thing::Lesson("vendor"));
     assert_eq!(profile.next(None), Thing::Lab);
@@ -194,7 +199,7 @@ fn the_lab_needs_eight_ticks_and_can_be_passed() {
 }
 
 #[test]
-fn each_incident_is_a_question_under_its_name_after_three_beats_at_most() {
+fn each_incident_has_a_named_question_with_at_most_three_beats() {
     let incidents = Vec::from_iter(path::parts().into_iter().filter_map(|part| part.incident));
     assert_eq!(incidents.len(), 3);
     for ((id, step), name) in incidents.into_iter().zip(["MSS-23", "MSS-17", "Antarctica"]) {
@@ -207,7 +212,7 @@ fn each_incident_is_a_question_under_its_name_after_three_beats_at_most() {
 }
 
 #[test]
-fn an_outcome_is_met_by_a_right_first_answer_and_names_a_step_to_revisit() {
+fn learning_outcome_needs_a_correct_first_answer_and_links_to_a_step() {
     let ending = lesson(ENDING.id);
     assert_eq!(Vec::from_iter(OUTCOMES.iter().map(|outcome| outcome.question)), ending.ids.all());
     assert_eq!(ENDING.steps(), OUTCOMES.len());
@@ -217,7 +222,7 @@ fn an_outcome_is_met_by_a_right_first_answer_and_names_a_step_to_revisit() {
         for (nth, choice) in ending.lesson.steps[place].choices.iter().enumerate() {
             let mut model = crate::players::learner::learner_at(ENDING.id, place);
             assert_eq!(outcome.is_met(&model.guide().progress, &ending), None);
-            // Next records the right answer after a wrong one.
+            // After a wrong answer, the Next button records the correct one.
             for msg in [LessonMsg::Choose(nth), LessonMsg::Commit, LessonMsg::Correct] {
                 model.update(Msg::Guide(msg));
             }
@@ -227,7 +232,7 @@ fn an_outcome_is_met_by_a_right_first_answer_and_names_a_step_to_revisit() {
 }
 
 #[test]
-fn the_ready_courses_are_the_module_and_its_parts_in_built_in_lessons() {
+fn ready_made_courses_cover_the_module_with_built_in_lessons() {
     let ids = |(title, text): (String, String)| {
         let list = List::parse(&text);
         assert_eq!((&list.title, &list.problems[..], list.write()), (&title, &[][..], text));
@@ -250,14 +255,14 @@ fn the_ready_courses_are_the_module_and_its_parts_in_built_in_lessons() {
 }
 
 #[test]
-fn in_a_teachers_course_the_next_thing_follows_the_list() {
+fn next_activity_follows_the_lesson_list_of_a_custom_course() {
     let mut profile = Profile::of(&[(LAST_LESSON, "raft"), ("progress-batch", "one+ >two+")]);
     profile.listed = vec!["gossip", "batch", "fallacies"];
     assert_eq!(names(&profile.follow(profile.next(None), Thing::Map)), "gossip fallacies");
 }
 
 #[test]
-fn a_later_visit_goes_on_with_the_work_under_way() {
+fn returning_learner_resumes_the_lesson_in_progress() {
     let under_way = Profile::of(&[(LAST_LESSON, "gossip"), ("progress-gossip", "one+ >two summary")]);
     assert_eq!(under_way.address(), "#gossip");
     assert_eq!(under_way.ask(|learner| learner.place_in("gossip")), Some((2, 3)));
@@ -265,7 +270,7 @@ fn a_later_visit_goes_on_with_the_work_under_way() {
         Profile::of(&[(LAST_LESSON, "gossip"), ("progress-gossip", "one >two+ three+ four summary")]);
     assert_eq!(solved.address(), "#gossip/four");
     assert_eq!(solved.ask(|learner| learner.place_in("gossip")), Some((4, 5)));
-    // Neither a skipped step nor the skipped dares lead back.
+    // The learner is not sent back to a skipped step or to skipped dares.
     let ended = Profile::of(&[(LAST_LESSON, "fallacies"), ("progress-fallacies", "break >summary+")]);
     assert_eq!(ended.address(), "#telemetry");
     let released = Profile::of(&[("steps-thruster", "1/2 0 1"), ("puzzle-door", "5+hint")]);
@@ -273,7 +278,7 @@ fn a_later_visit_goes_on_with_the_work_under_way() {
 }
 
 #[test]
-fn a_learner_with_a_finished_lesson_is_not_sent_to_the_dares_nor_past_the_module() {
+fn learner_with_a_finished_lesson_skips_dares_but_not_the_core_module() {
     for done in ["gossip", "raft"] {
         let progress = format!("progress-{done}");
         assert_eq!(

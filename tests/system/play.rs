@@ -1,4 +1,5 @@
-//! The playground's screen, driven as the page drives it: time, flips, links, tiles and the sentence.
+//! Tests the playground screen through the messages that the page sends: playback, switches, shared links,
+//! order tiles and the caption.
 
 mod credit;
 mod day;
@@ -40,7 +41,7 @@ fn first(play: &Playground, outcome: Outcome) -> Order {
     play.ledger().orders().iter().find(|order| order.outcome == outcome).expect("such an order").clone()
 }
 
-/// The outcomes of the tiles since the last flip that have one.
+/// Returns the outcomes of the finished orders in the row of tiles that started after the last switch change.
 fn counted(play: &Playground) -> Vec<Outcome> {
     let tiles = play.tiles(18).tiles.into_iter().filter(|tile| tile.is_counted);
     tiles.map(|tile| tile.outcome).filter(|&outcome| outcome != Outcome::Open).collect()
@@ -50,7 +51,8 @@ fn remark(play: &Playground) -> String {
     play.remark(&play.tiles(18)).unwrap_or_default()
 }
 
-/// Replays the open order with the defence on offer, and returns that and the new outcome.
+/// Replays the selected order with the suggested defence, and returns that defence and the order's new
+/// outcome.
 fn again(play: &mut Playground) -> (Defence, Outcome) {
     let remedy = play.caption().remedy.expect("a remedy");
     play.update(PlayMsg::Again(remedy));
@@ -60,9 +62,9 @@ fn again(play: &mut Playground) -> (Defence, Outcome) {
     (remedy, play.open_order().unwrap().outcome)
 }
 
-/// `UPDATE_EXPECT=1` writes the picture anew.
+/// Run with `UPDATE_EXPECT=1` to regenerate the SVG files of the page's opening picture.
 #[test]
-fn the_html_holds_the_first_picture() {
+fn prerendered_opening_svgs_match_the_first_frame() {
     let play = flipped(&[]);
     let world = play.world(WORLD);
     assert_eq!((world.messages.len(), play.caption().mood, play.is_touched()), (1, Mood::Good, false));
@@ -73,7 +75,7 @@ fn the_html_holds_the_first_picture() {
 }
 
 #[test]
-fn a_message_lost_by_hand_is_lost_again_in_each_replay() {
+fn manually_dropped_message_is_dropped_again_in_each_replay() {
     let mut play = Playground::new(Dares::restore(&Dare::ALL.map(Dare::id).join(" ")), true);
     let is_paid = |_: &u32| {
         play.update(PlayMsg::Step);
@@ -112,7 +114,7 @@ fn the_run_does_not_depend_on_the_frame_rate_or_on_rewinding() {
 }
 
 #[test]
-fn after_any_use_a_link_gives_the_same_run_here_and_in_the_lab() {
+fn link_reproduces_the_run_in_playground_and_lab_after_random_input() {
     for seed in 0..6_u64 {
         let (mut play, mut state) = (flipped(&[]), seed);
         let mut below = |bound: usize| {
@@ -158,7 +160,7 @@ fn after_any_use_a_link_gives_the_same_run_here_and_in_the_lab() {
 }
 
 #[test]
-fn a_link_that_the_switches_cannot_show_is_left_to_the_lab() {
+fn playground_rejects_links_that_it_cannot_reproduce() {
     let mut play = flipped(&[LOSS]);
     let (before, link) = (hash(&play), play.link());
     let retuned =
@@ -170,7 +172,7 @@ fn a_link_that_the_switches_cannot_show_is_left_to_the_lab() {
 }
 
 #[test]
-fn the_replay_without_a_defence_counts_the_tiles_in_sight_since_its_flip() {
+fn what_if_remark_counts_visible_orders_since_the_defence_was_toggled() {
     let mut play = flipped(&[LATENCY]);
     watch(&mut play, 20);
     let begun = play.ledger().orders().len() as u32;
@@ -191,7 +193,7 @@ fn the_replay_without_a_defence_counts_the_tiles_in_sight_since_its_flip() {
 }
 
 #[test]
-fn only_the_last_two_flips_have_a_label() {
+fn only_the_last_two_switch_changes_are_labelled() {
     let labels = |play: &Playground| Vec::from_iter(play.tiles(18).flips.into_iter().map(|flip| flip.text));
     let mut play = flipped(&[LOSS, LATENCY, RETRY]);
     assert_eq!(labels(&play), ["+ Latency + Retry"]);
@@ -201,10 +203,10 @@ fn only_the_last_two_flips_have_a_label() {
 }
 
 #[test]
-fn the_sentence_holds_the_first_harmed_order_until_another_kind_of_harm_comes_or_harm_ends() {
+fn caption_stays_on_the_first_failed_order_until_the_outcome_changes() {
     for fault in 0..8 {
         let mut play = flipped(&[Flip::Fault(fault, true)]);
-        // The first dare would move the sentence to the order that meets it.
+        // Select the last dare, because the first would switch the caption to the order that completes it.
         play.update(PlayMsg::ShowDare(Dares::COUNT - 1));
         let begun = play.ledger().orders().len() as u32;
         let (mut topic, mut since, mut warned) = (None::<u32>, 0, None);
@@ -230,7 +232,7 @@ fn the_sentence_holds_the_first_harmed_order_until_another_kind_of_harm_comes_or
 }
 
 #[test]
-fn sentence_badges_ringed_tile_and_diagram_speak_of_one_order() {
+fn caption_badges_tile_and_diagram_refer_to_the_same_order() {
     let (mut badges, mut pinned, mut faint) = (0, 0, 0);
     for flips in lanes::cases() {
         let mut play = flipped(&flips);
@@ -279,7 +281,7 @@ fn a_useless_defence_gets_no_credit_for_a_firewall_that_has_opened() {
 }
 
 #[test]
-fn a_wrong_defence_is_named_and_the_fault_is_not_held_against_it() {
+fn irrelevant_defence_is_reported_as_unhelpful_rather_than_harmful() {
     let mut play = flipped(&[Flip::Fault(7, true), RETRY]);
     watch(&mut play, 30);
     assert!(play.caption().text.starts_with("“Retry” did not help. Order"), "{:?}", play.caption());
@@ -287,7 +289,7 @@ fn a_wrong_defence_is_named_and_the_fault_is_not_held_against_it() {
 }
 
 #[test]
-fn a_harmed_order_that_began_before_the_flip_is_not_counted() {
+fn failed_order_that_started_before_the_switch_change_is_not_counted() {
     let mut play = flipped(&[Flip::Fault(5, true)]);
     watch(&mut play, 6);
     let tile = play.tiles(18).tiles[7];
@@ -295,7 +297,7 @@ fn a_harmed_order_that_began_before_the_flip_is_not_counted() {
 }
 
 #[test]
-fn a_paused_shop_asks_for_play() {
+fn caption_prompts_to_press_play_while_paused() {
     let mut play = flipped(&[]);
     [PlayMsg::Toggle, PlayMsg::Reset, PlayMsg::Flip(LOSS)].into_iter().for_each(|msg| play.update(msg));
     assert!(play.caption().text.ends_with("Watch the next orders. Press Play."));
@@ -304,7 +306,7 @@ fn a_paused_shop_asks_for_play() {
 }
 
 #[test]
-fn a_lecture_runs_in_rounds_that_keep_the_switches() {
+fn long_session_restarts_in_bounded_rounds_with_the_same_switches() {
     let mut play = flipped(&[LOSS, RETRY, Flip::Timeout(Duration::secs(3))]);
     let (switches, seed) = (play.ledger().switches(), play.link().spec.seed);
     for _ in 0..90 * 6 {
@@ -316,7 +318,7 @@ fn a_lecture_runs_in_rounds_that_keep_the_switches() {
 }
 
 #[test]
-fn a_dare_that_was_met_is_stored_and_stays_until_the_next_is_asked_for() {
+fn completed_dare_is_stored_and_shown_until_the_user_advances() {
     let mut play = Playground::new(Dares::restore("of-another-version"), true);
     let number = |play: &Playground| play.dares().card(play.ledger()).number;
     watch(&mut play, 10);
@@ -336,7 +338,7 @@ fn a_dare_that_was_met_is_stored_and_stays_until_the_next_is_asked_for() {
 }
 
 #[test]
-fn the_cure_is_named_only_after_other_defences_have_failed_too() {
+fn correct_defence_is_suggested_only_after_another_has_failed() {
     let mut play = flipped(&[LATENCY]);
     let offer = |play: &Playground| (play.caption().remedy, play.caption().hides_remedy);
     watch(&mut play, 20);
@@ -349,7 +351,7 @@ fn the_cure_is_named_only_after_other_defences_have_failed_too() {
     assert_eq!(offer(&play), (None, true), "each dare has its own first failure");
 }
 
-/// Plays until the dare in sight is met.
+/// Advances the playground until the displayed dare (a challenge for the visitor) is completed.
 fn meet(play: &mut Playground) {
     assert!((0..6_000).any(|_| {
         play.update(PlayMsg::Tick(FRAME));
@@ -358,12 +360,12 @@ fn meet(play: &mut Playground) {
 }
 
 #[test]
-fn the_first_two_dares_are_met_within_fifteen_seconds_whenever_their_switches_are_set() {
+fn first_two_dares_complete_within_15_seconds_of_setting_their_switches() {
     let cases =
         [("", &[LOSS][..]), ("pay-for-nothing", &[LATENCY, RETRY]), ("pay-for-nothing", &[RETRY, LATENCY])];
     let mut hurried = 0;
     for (met, flips) in cases {
-        // The instants meet all phases of an order, and reach into the second round.
+        // These start times cover all phases of an order, and extend into the second round.
         for instant in (0..if met.is_empty() { 130 } else { 10 }).map(|nth| Duration::millis(3_700 * nth)) {
             let mut play = Playground::new(Dares::restore(met), true);
             play.update(PlayMsg::Tick(instant));
@@ -383,7 +385,7 @@ fn the_first_two_dares_are_met_within_fifteen_seconds_whenever_their_switches_ar
 }
 
 #[test]
-fn fast_forwarding_leaves_the_run_as_it_is() {
+fn fast_forwarding_does_not_change_the_run() {
     let [mut hurried, mut slow] = [100, 50].map(|speed| {
         let mut play = flipped(&[]);
         watch(&mut play, 20);
@@ -396,7 +398,7 @@ fn fast_forwarding_leaves_the_run_as_it_is() {
 }
 
 #[test]
-fn a_tile_is_ticked_when_its_parcel_is_seen_to_arrive_and_no_harm_stands_before_its_flag() {
+fn tiles_complete_on_visible_delivery_and_failures_follow_the_switch_marker() {
     let mut play = flipped(&[]);
     for _ in 0..50 {
         play.update(PlayMsg::Tick(FRAME));
@@ -412,7 +414,7 @@ fn a_tile_is_ticked_when_its_parcel_is_seen_to_arrive_and_no_harm_stands_before_
 }
 
 #[test]
-fn each_of_the_first_dares_begins_on_a_healthy_network_names_what_is_in_its_way_and_ends_on_its_proof() {
+fn early_dares_reset_faults_hint_at_switches_and_show_the_winning_orders() {
     let mut play = flipped(&[LOSS]);
     meet(&mut play);
     play.update(PlayMsg::NextDare);

@@ -1,4 +1,5 @@
-//! Boards and puzzles: the search against the engine, the laws of the built-in puzzles, and the linter's refusals.
+//! Tests of boards and puzzles: the solver agrees with the engine, the built-in puzzles meet their design
+//! rules, and the linter rejects invalid puzzles.
 
 use std::sync::Arc;
 
@@ -16,7 +17,8 @@ use lightcone_course::puzzle::{self, Examined};
 
 const GROUPS: [&str; 5] = ["messages", "data", "leaders", "agreement", "finale"];
 
-/// It has a disk, a timer, equal messages, one to oneself, and a failure for each of `always`, a crash, `at_end` and a handler.
+/// A program that exercises the solver's edge cases: disk state, a timer, identical messages and a message to
+/// the sender itself. It can fail in four ways: in `always`, after a crash, in `at_end` and in a handler.
 const AWKWARD: &str = "// nodes: A, B, C
 #[derive(Clone, Copy)]
 enum Message { Add(u8), Own }
@@ -65,7 +67,8 @@ fn group(name: &str) -> Vec<(String, PuzzleSpec)> {
     lesson.ids.all().iter().cloned().zip(specs).collect()
 }
 
-/// Plays at random on the engine, and after each move compares the search's position with it. Returns the broken claims.
+/// Plays `games` random games on the engine, and asserts after each move that the solver reports the same
+/// failure status and available moves. Returns the ids of the claims that the games violated.
 fn agree(start: &Board, games: usize) -> Vec<&'static str> {
     let solver = Solver::new(start).expect("a plain program");
     let cause = Cause { from: NodeId(0), to: NodeId(0), nth: 0, copy: 0, hop: 0 };
@@ -105,7 +108,8 @@ fn the_search_and_the_engine_agree_on_random_games() {
     }
 }
 
-/// The fewest further moves that break a program, by trying every sequence on the engine.
+/// Returns the minimum number of further moves that make the program fail, found by trying every sequence on
+/// the engine. Returns `None` if no sequence of up to `most` moves does.
 fn fewest(board: &Board, most: usize) -> Option<usize> {
     if board.harm().is_some() {
         return Some(0);
@@ -144,7 +148,7 @@ fn the_search_finds_the_shortest_win_from_any_position() {
 }
 
 #[test]
-fn a_search_that_may_have_missed_a_game_proves_nothing() {
+fn solver_proves_nothing_if_the_program_uses_time_or_randomness() {
     let verdict = |handler: &str| {
         let text = format!(
             "// nodes: 2\nenum Message {{ Hi }}\n#[derive(Default)]\nstruct Node {{ n: u64 }}\nimpl Node {{\n\
@@ -163,7 +167,7 @@ fn a_search_that_may_have_missed_a_game_proves_nothing() {
 }
 
 #[test]
-fn a_board_keeps_its_budget_and_a_refused_move_changes_nothing() {
+fn board_enforces_its_budget_and_rejected_moves_change_nothing() {
     let [start, fifo] = awkward_boards();
     let after = |board: &Board, moves| board.after(&Move::read(moves).expect(moves));
     for moves in
@@ -184,7 +188,7 @@ fn a_board_keeps_its_budget_and_a_refused_move_changes_nothing() {
 }
 
 #[test]
-fn the_built_in_puzzles_need_a_plan() {
+fn built_in_puzzles_are_solvable_complete_and_hard_enough() {
     let (mut ids, mut hard, mut long) = (Vec::new(), 0, 0);
     for name in GROUPS {
         let mut is_hard = false;
@@ -205,12 +209,12 @@ fn the_built_in_puzzles_need_a_plan() {
                     "{id}: move {place}"
                 );
             }
-            // A link to the game opens on the same harm.
+            // A link to the won game reproduces the same failing run.
             let link = Link { spec: won.run(), ..Model::new(&sandbox::SCENE).link() }.write();
             let mut engine = Link::parse(&link).expect(&id).spec.start();
             while engine.step().is_ok() {}
             assert_eq!(engine.trace().hash(), won.engine().trace().hash(), "{id}");
-            // On the program itself, the replay of an order is that order.
+            // Replaying the winning moves on the unchanged program gives the same moves.
             let (replay, fits) = puzzle::replayed(&won, &given.start);
             assert_eq!((replay.moves(), fits), (won.moves(), true), "{id}");
             for cure in 0..spec.cures.len() {
@@ -225,7 +229,7 @@ fn the_built_in_puzzles_need_a_plan() {
 }
 
 #[test]
-fn the_last_puzzle_needs_a_loss_a_copy_and_a_restart() {
+fn final_puzzle_needs_a_loss_a_duplicate_and_a_restart() {
     let (_, spec) = group("finale").remove(0);
     for moves in ["copy 1, restart 1 Oven", "lose 1, restart 1 Oven", "lose 1, copy 1"] {
         let examined = Examined::of(board(&spec.given.text, moves)).expect("a plain program");
@@ -234,10 +238,10 @@ fn the_last_puzzle_needs_a_loss_a_copy_and_a_restart() {
 }
 
 #[test]
-fn the_linter_checks_what_a_puzzle_claims() {
+fn linter_reports_invalid_puzzles_at_the_right_line() {
     let text = std::fs::read_to_string("examples/puzzle.md").expect("the example");
     assert_eq!(lesson_file::lint("p.md", &text).problems, []);
-    // What is replaced, by what, words of the line that is blamed, and words of the report.
+    // Each case is (text to replace, replacement, part of the reported line, part of the error message).
     let cases = [
         ("par: 2", "par: 3", "par: 3", "write `par: 2`"),
         ("par: 2\n", "", "```puzzle", "write `par: 2`"),
@@ -271,7 +275,8 @@ fn the_linter_checks_what_a_puzzle_claims() {
     }
 }
 
-/// The Lab, opened from a puzzle that the shortest order has won.
+/// Wins a puzzle with the shortest move sequence and opens that run in the Lab. Returns the game and the
+/// Lab's model.
 fn lab_after_win(spec: PuzzleSpec) -> (Game, Model) {
     let won = Examined::of(spec.board(None)).expect("a search").shortest().expect("a win");
     let mut game = Game::new(&Arc::new(spec));
@@ -281,7 +286,7 @@ fn lab_after_win(spec: PuzzleSpec) -> (Game, Model) {
 }
 
 #[test]
-fn the_lab_keeps_a_puzzles_cast_harm_and_cause_and_free_play_goes_on_from_there() {
+fn won_puzzle_keeps_its_nodes_and_failure_in_lab_and_free_play() {
     for (id, spec) in group("messages").into_iter().chain(group("data")) {
         let (game, lab) = lab_after_win(spec);
         let (board, harm) = (game.shown().view, game.board().harm().expect("a harm").what);

@@ -1,4 +1,5 @@
-//! A learner's text as a program of the simulator: its events, cards, claims, links, sessions and search.
+//! Tests of a learner's program running in the simulator: its events, node cards, claims, links, saved
+//! sessions and the counterexample search.
 
 mod bounds;
 mod culprit;
@@ -24,7 +25,8 @@ use programs::{COUNTER, LOCK, PAXOS, SHIPPED, TOUR, finish};
 use serde_json::json;
 use texts::{spec, stormy};
 
-/// What `always`, `at-end` and `handlers` say: `+` holds, `-` is broken, `?` is not decided.
+/// Returns the verdicts of the claims `always`, `at-end` and `handlers`, one character each: `+` for holds,
+/// `-` for violated and `?` for undecided.
 fn verdicts(run: &RunSpec, engine: &Engine) -> String {
     let sign = |verdict| match verdict {
         Verdict::Holds => '+',
@@ -44,7 +46,7 @@ fn search(run: &RunSpec) -> (Searched, usize) {
 }
 
 #[test]
-fn commands_become_events_at_the_times_of_the_header() {
+fn program_commands_become_events_with_the_configured_delays() {
     assert_eq!(sandbox::check(TOUR), Ok(()));
     let engine = finish(&spec(TOUR));
     let trace = engine.trace();
@@ -77,7 +79,7 @@ fn commands_become_events_at_the_times_of_the_header() {
 }
 
 #[test]
-fn cards_chips_and_memory_show_the_fields_by_name() {
+fn node_cards_message_labels_and_json_show_program_fields() {
     let engine = finish(&spec(TOUR));
     let rows = engine.cards(engine.now()).remove(1).rows;
     let rows: Vec<(&str, &Widget)> = rows.iter().map(|row| (&*row.label, &row.widget)).collect();
@@ -98,7 +100,7 @@ fn cards_chips_and_memory_show_the_fields_by_name() {
 }
 
 #[test]
-fn a_chip_leaves_out_empty_collections_at_its_end_and_the_rest_of_a_long_message() {
+fn message_label_omits_trailing_empty_collections_and_truncates_long_text() {
     let engine = finish(&spec(
         "// nodes: A, B
 #[derive(Clone)]
@@ -123,7 +125,7 @@ impl Node {
 }
 
 #[test]
-fn always_sees_only_the_disk_of_a_crashed_node_and_its_failure_is_an_event() {
+fn always_check_sees_only_a_crashed_nodes_disk_and_records_its_failure() {
     let run = spec(TOUR);
     let mut engine = finish(&run);
     assert_eq!(verdicts(&run, &engine), "+++");
@@ -141,7 +143,7 @@ fn always_sees_only_the_disk_of_a_crashed_node_and_its_failure_is_an_event() {
 }
 
 #[test]
-fn at_end_is_checked_at_the_end_and_calm_ends_the_faults() {
+fn at_end_check_runs_last_and_faults_stop_at_the_calm_time() {
     let short = spec(&COUNTER.replace("ends: 12 s", "ends: 100 ms"));
     assert_eq!(verdicts(&short, &finish(&short)), "+-+");
     let run = stormy(COUNTER).with_dials(&[("crashes.every", "300000000")]).expect("a dial");
@@ -153,7 +155,7 @@ fn at_end_is_checked_at_the_end_and_calm_ends_the_faults() {
 }
 
 #[test]
-fn links_sessions_and_json_hold_the_text() {
+fn links_sessions_and_json_exports_contain_the_program() {
     let run = stormy(PAXOS);
     let engine = finish(&run);
     let (position, hash) = (Position { turn: engine.turns(), actions: 0 }, engine.trace().hash());
@@ -177,10 +179,10 @@ fn links_sessions_and_json_hold_the_text() {
 }
 
 #[test]
-fn the_search_finds_small_runs_that_replay() {
+fn search_finds_small_reproducible_counterexamples() {
     let no_promise = PAXOS.replace("if b >= self.disk.promised", "");
     let forgetful = PAXOS.replace("self.heard.values().flatten().max().map_or(net.me, |it| it.1)", "net.me");
-    // The most faults that the result may need.
+    // Each case is (program, expected failure message, maximum number of faults in the counterexample).
     let cases = [
         (sandbox::DEFAULT, "added twice", 1),
         (LOCK, "2 nodes hold the lock", 1),
@@ -207,8 +209,8 @@ fn the_search_finds_small_runs_that_replay() {
 }
 
 #[test]
-fn the_search_breaks_only_what_the_header_allows() {
-    // Without retries, only a copy made by the network adds twice.
+fn search_injects_only_faults_listed_in_the_header() {
+    // Without retries, only a message that the network duplicates can be added twice.
     let start = |faults: &str| {
         let run =
             spec(&sandbox::DEFAULT.replace("loss, delay", faults).replace("net.timer(\"retry\", 300);", ""));

@@ -1,4 +1,5 @@
-//! Searches in lessons without a browser: what a step offers, how its counterexample is shown, and the linter's check.
+//! Tests counterexample searches in lessons without a browser: the searches that a step offers, how a
+//! counterexample is shown, and the linter's check of search tasks.
 
 use lightcone::app::subject::Subject;
 use lightcone::app::{LessonMsg, Link, Model, Msg, lesson_file, screen};
@@ -8,7 +9,7 @@ use lightcone::scenes::{self, Claim, RunSpec};
 
 use crate::guided::watch;
 
-/// A search task whose own picture hides most of the run.
+/// A lesson with one search task, whose view settings hide most of the run.
 const TASK: &str = "# Votes\n\nscene: antarctica\n\n## Elect two leaders {#two}\n\nSearch.\n\n```run\n\
     set: antarctica.satellites = 3\nuntil: 1 s\nwindow: 0.9 s to 1 s\nlanes: S2\nonly: conversation\nwithout: leads\n\
     search: any\nsearches: antarctica.votes\ncontrols: antarctica.votes\n\
@@ -22,7 +23,8 @@ fn begun(text: &str) -> Model {
     model
 }
 
-/// What a worker makes of a link.
+/// Searches the run in `link` as a web worker would. Returns the counterexample and the claim that it
+/// violates.
 fn search(link: &str) -> (RunSpec, &'static Claim) {
     let run = Link::parse(link).expect("a link").spec;
     let mut search = searcher::start(&run).expect("settings that fit").expect("a search");
@@ -33,7 +35,7 @@ fn search(link: &str) -> (RunSpec, &'static Claim) {
 }
 
 #[test]
-fn a_counterexample_replaces_the_step_s_picture_until_a_control_is_changed() {
+fn counterexample_replaces_the_lesson_diagram_until_a_control_changes() {
     let mut model = begun(TASK);
     let before = screen::search_offer(&model).expect("a search");
     model.update(Msg::Dial("antarctica.votes".to_owned(), memory()));
@@ -68,14 +70,14 @@ fn memory() -> i64 {
 }
 
 #[test]
-fn a_board_has_a_search_for_each_choice() {
+fn search_table_has_a_row_for_each_dial_choice() {
     let rows = screen::search_board(&begun(TASK));
     let value = |link: &str| Link::parse(link).expect("a link").spec.all_settings().dials["antarctica.votes"];
     assert_eq!(rows.iter().map(|(_, link)| value(link)).collect::<Vec<_>>(), [0, 1]);
 }
 
 #[test]
-fn the_linter_runs_the_search_of_a_task() {
+fn linter_verifies_search_tasks_by_running_them() {
     let report = |from: &str, to: &str| lesson_file::lint("votes.md", &TASK.replace(from, to)).to_string();
     assert!(report("", "").contains("no problems"), "{}", report("", ""));
     for (from, to, error) in [
@@ -91,7 +93,7 @@ fn the_linter_runs_the_search_of_a_task() {
 }
 
 #[test]
-fn a_link_to_a_counterexample_is_told_sentence_by_sentence() {
+fn linked_counterexample_is_narrated_sentence_by_sentence() {
     let raft = RunSpec::of(scenes::find("raft").expect("a scene"));
     let (run, claim) =
         search(&screen::run_link(raft.with_dials(&[("raft.bug", "volatile-vote")]).expect("a bug")));
@@ -104,7 +106,7 @@ fn a_link_to_a_counterexample_is_told_sentence_by_sentence() {
         model.update(Msg::Guide(LessonMsg::Sentence(nth)));
         let caption = screen::caption(&model);
         assert_eq!((screen::sentences_told(&model), caption.is_failure), (nth + 1, nth + 1 == count));
-        // Each winner that a sentence names has won in the run on screen.
+        // Every election win narrated so far has already happened in the displayed run.
         told.push(caption.text);
         let wins = model.trace().events().filter(|&event| model.trace().label(event).starts_with("leads"));
         assert_eq!(
@@ -120,7 +122,7 @@ fn a_link_to_a_counterexample_is_told_sentence_by_sentence() {
 }
 
 #[test]
-fn a_shared_counterexample_of_the_sandbox_is_told_in_the_guided_form() {
+fn shared_sandbox_counterexample_is_narrated_in_guided_mode() {
     let lesson = crate::course::lesson("d223fa9d/paxos");
     let place = (0..lesson.lesson.steps.len()).find(|place| lesson.kind(*place) == StepKind::Mend);
     let faulty = lesson.lesson.steps[place.expect("a mend")].moment.as_ref().and_then(|it| it.run.program());

@@ -1,4 +1,5 @@
-//! The harness of the Lab's first scene: its laws hold for the library's clocks, and it catches faulty ones.
+//! Tests the clock-checking harness of the `debris` scene. The library's clocks satisfy the expected clock
+//! conditions, and faulty clocks are detected.
 
 use lightcone::base::{NodeId, WallReading};
 use lightcone::clocks::{Lamport, LamportStamp, LogicalClock, Vector, VectorStamp};
@@ -8,7 +9,8 @@ use serde::Serialize;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test;
 
-/// Whether each law holds: the wall clock's and its converse, then Lamport's, then the vector clock's.
+/// Returns whether the clock condition and its converse held in all `runs` runs. The six results are two each
+/// for the wall clock, the Lamport clock `L` and the vector clock `V`.
 fn holds<L: NodeClock<LamportStamp>, V: NodeClock<VectorStamp>>(runs: u64, has_attacker: bool) -> [bool; 6] {
     let mut harness = Harness { has_attacker, ..Harness::default() };
     harness.count::<L, V>(runs);
@@ -16,7 +18,7 @@ fn holds<L: NodeClock<LamportStamp>, V: NodeClock<VectorStamp>>(runs: u64, has_a
     harness.breaches.map(|it| it.is_none())
 }
 
-/// Takes the message's stamp without comparing it with its own.
+/// A faulty logical clock that adopts a received timestamp without merging it with its own.
 #[derive(Clone, Serialize)]
 struct Forgetful<C>(C, NodeId, usize);
 
@@ -37,7 +39,7 @@ impl<C: LogicalClock> LogicalClock for Forgetful<C> {
     }
 }
 
-/// Counts in the first entry on every node.
+/// A faulty vector clock that increments entry 0 on every node.
 #[derive(Clone, Serialize)]
 struct Misindexed(Vector);
 
@@ -59,14 +61,14 @@ impl LogicalClock for Misindexed {
 
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test)]
 #[cfg_attr(not(target_arch = "wasm32"), test)]
-fn lamport_keeps_one_law_and_vectors_both_until_there_is_an_attacker() {
+fn logical_clocks_meet_their_clock_conditions_unless_attacked() {
     assert_eq!(holds::<Lamport, Vector>(RUNS, false), [false, false, true, false, true, true]);
     assert_eq!(holds::<Lamport, Vector>(RUNS / 2, true), [false; 6]);
 }
 
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test)]
 #[cfg_attr(not(target_arch = "wasm32"), test)]
-fn a_fault_in_a_logical_clock_is_caught() {
+fn harness_detects_faulty_logical_clocks() {
     assert_eq!(holds::<Forgetful<Lamport>, Vector>(50, false)[2..], [false, false, true, true]);
     assert_eq!(holds::<Lamport, Forgetful<Vector>>(50, false)[2..5], [true, false, false]);
     assert_eq!(holds::<Lamport, Misindexed>(50, false)[2..], [true, false, true, false]);

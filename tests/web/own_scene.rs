@@ -1,6 +1,6 @@
-//! A scene outside the catalogue gives the same run natively and in a browser.
+//! Tests that a scene outside the catalogue gives the same run natively and in a browser.
 //!
-//! It uses the public library only, so that a course can copy it for scenes of its own: see `docs/scripting.md`.
+//! This file uses only the public API, so you can copy it to test your own scenes. See `docs/scripting.md`.
 
 use std::sync::Arc;
 
@@ -57,7 +57,7 @@ fn stage(_: Dials<'_>) -> Stage {
 
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
 #[cfg_attr(not(target_arch = "wasm32"), test)]
-fn the_run_keeps_its_claim_and_its_hash() {
+fn custom_scene_satisfies_its_claim_and_has_a_stable_hash() {
     let spec = RunSpec::of(&SCENE);
     let mut engine = spec.start();
     while engine.step().is_ok() {}

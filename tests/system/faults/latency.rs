@@ -1,4 +1,4 @@
-//! What `latency` lets in, against closed forms.
+//! Checks the delays of the `latency` fault against closed-form results.
 
 use lightcone::base::Duration;
 use lightcone::sim::{Engine, Setup, Topology};
@@ -8,7 +8,7 @@ use crate::players::{assert_mean, assert_share, beacon, faults_with, run};
 const MILLISECOND: i64 = 1_000_000;
 const JITTER: f64 = 4e6;
 
-/// Distance alone.
+/// Dial values that disable jitter and tail latency, leaving only propagation delay.
 const PLAIN: [(&str, i64); 2] = [("latency.jitter", 0), ("latency.tail", 0)];
 
 fn chain(hops: usize, beats: u64, dials: &[(&str, i64)]) -> Setup {
@@ -16,7 +16,7 @@ fn chain(hops: usize, beats: u64, dials: &[(&str, i64)]) -> Setup {
     beacon(Topology::grid(hops + 1, 1, Duration::micros(1_234)), Duration::millis(1), beats, faults)
 }
 
-/// How long each beat that arrived was under way, in nanoseconds.
+/// Returns the end-to-end delay of each delivered message, in nanoseconds.
 fn delays(engine: &Engine) -> Vec<u64> {
     let trace = engine.trace();
     let both = |message| Some((trace.sent(message)?, trace.first_arrival(message)?));
@@ -24,14 +24,14 @@ fn delays(engine: &Engine) -> Vec<u64> {
     delays.map(|(sent, arrived)| trace.at(arrived).since(trace.at(sent)).0).collect()
 }
 
-/// What was signed with this effect, in nanoseconds.
+/// Returns the size in nanoseconds of every delay that the trace records under the name `effect`.
 fn sizes(engine: &Engine, effect: &str) -> Vec<f64> {
     let signed = engine.trace().fates().filter(|entry| entry.effect == effect);
     signed.map(|entry| entry.size as f64).collect()
 }
 
 #[test]
-fn held_a_hop_takes_a_microsecond_and_broken_as_long_as_light_needs() {
+fn hop_takes_a_microsecond_when_disabled_and_propagation_time_when_enabled() {
     let held =
         beacon(Topology::grid(4, 1, Duration::micros(1_234)), Duration::millis(1), 50, faults_with(&[], &[]));
     assert!(delays(&run(held)).iter().all(|&delay| delay == 3_000));
@@ -43,7 +43,7 @@ fn held_a_hop_takes_a_microsecond_and_broken_as_long_as_light_needs() {
 }
 
 #[test]
-fn what_is_signed_adds_up_to_the_delay() {
+fn recorded_delays_sum_to_the_end_to_end_latency() {
     let dials = [("latency.jitter", MILLISECOND), ("latency.tail", 300_000), ("latency.extra", 7)];
     let engine = run(chain(2, 2_000, &dials));
     let trace = engine.trace();
@@ -64,7 +64,7 @@ fn jitter(shape: i64) -> Vec<f64> {
 }
 
 #[test]
-fn uniform_jitter_stays_within_its_bounds_and_fills_them() {
+fn uniform_jitter_is_evenly_distributed_within_its_bounds() {
     let jitter = jitter(0);
     assert!(jitter.iter().all(|&size| (0.0..=JITTER).contains(&size)));
     assert_mean(&jitter, JITTER / 2.0, JITTER / 12_f64.sqrt(), "uniform jitter");
@@ -75,10 +75,11 @@ fn uniform_jitter_stays_within_its_bounds_and_fills_them() {
 }
 
 #[test]
-fn normal_jitter_has_the_shape_of_a_bell_and_stays_within_its_bounds() {
+fn normal_jitter_follows_a_truncated_normal_distribution() {
     let jitter = jitter(1);
     assert!(jitter.iter().all(|&size| (0.0..=JITTER).contains(&size)));
-    // A normal distribution cut off at three deviations keeps 0.97334 of its variance: 1 - 6 φ(3) / (2 Φ(3) - 1).
+    // A normal distribution truncated at three standard deviations keeps 0.97334 of its variance: 1 - 6 φ(3)
+    // / (2 Φ(3) - 1).
     let deviation = JITTER / 6.0 * 0.973_34_f64.sqrt();
     assert_mean(&jitter, JITTER / 2.0, deviation, "normal jitter");
     let within = |deviations: f64, expected: f64| {
@@ -90,13 +91,13 @@ fn normal_jitter_has_the_shape_of_a_bell_and_stays_within_its_bounds() {
             "normal jitter near its mean",
         );
     };
-    // erf(1/√2), erf(2/√2) and erf(3/√2): what is left of the table of the normal distribution once cut off.
+    // erf(1/√2) and erf(2/√2), each divided by erf(3/√2) to account for the truncation.
     within(1.0, 0.682_689 / 0.997_300);
     within(2.0, 0.954_500 / 0.997_300);
 }
 
 #[test]
-fn exponential_jitter_has_its_mean() {
+fn exponential_jitter_has_the_expected_mean_and_median() {
     let jitter = jitter(2);
     assert_mean(&jitter, JITTER, JITTER, "exponential jitter");
     let beyond = jitter.iter().filter(|&&size| size > JITTER * std::f64::consts::LN_2).count();
@@ -104,7 +105,7 @@ fn exponential_jitter_has_its_mean() {
 }
 
 #[test]
-fn the_tail_is_as_heavy_as_the_law_of_pareto_has_it() {
+fn tail_latency_follows_a_pareto_distribution() {
     for shape in [800, 1_500, 3_000] {
         let dials = [
             ("latency.tail", 1_000_000),
@@ -122,7 +123,7 @@ fn the_tail_is_as_heavy_as_the_law_of_pareto_has_it() {
 }
 
 #[test]
-fn jitter_and_tail_do_not_move_each_other() {
+fn jitter_and_tail_latency_are_sampled_independently() {
     let sizes_of = |effect, dials: &[(&str, i64)]| sizes(&run(chain(1, 3_000, dials)), effect);
     let (jitter, tail) = (("latency.jitter", MILLISECOND), ("latency.tail", 100_000));
     assert_eq!(sizes_of("jitter", &[jitter]), sizes_of("jitter", &[jitter, tail]));
@@ -131,7 +132,7 @@ fn jitter_and_tail_do_not_move_each_other() {
 }
 
 #[test]
-fn behind_others_packets_wait_as_pollaczek_and_khinchine_say_and_none_overtakes() {
+fn background_load_adds_fifo_queueing_with_the_predicted_mean_delay() {
     let load = |share: i64| {
         let dials = [("latency.load", share), ("latency.load-frame", MILLISECOND / 10)];
         run(chain(1, 30_000, &dials))
@@ -147,7 +148,7 @@ fn behind_others_packets_wait_as_pollaczek_and_khinchine_say_and_none_overtakes(
                 trace.fate(m).iter().filter(|e| e.effect == "behind others").map(|e| e.size as f64).sum()
             })
             .collect();
-        // Neighbours find much the same queue, so that the deviation comes from stretches long enough to forget it.
+        // Consecutive waits are correlated, so estimate the error from the means of long batches.
         let stretches: Vec<f64> =
             waits.chunks(1_000).map(|some| some.iter().sum::<f64>() / some.len() as f64).collect();
         let (mean, tolerance) = crate::faults::talker::mean_of_runs(&stretches);

@@ -1,4 +1,4 @@
-//! Faults that are held back: they do what they may, and nothing else.
+//! Tests `Act::Only`, which restricts a fault to the listed packets and actions.
 
 use std::sync::Arc;
 
@@ -9,12 +9,13 @@ use lightcone::sim::{Act, Action, Engine, EventKind, MessageRef, Position, Recor
 const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);
 
-/// A message from A to B.
+/// Returns a reference to the `nth` message from node A to node B.
 const fn ball(nth: u32) -> MessageRef {
     MessageRef { from: A, to: B, nth, copy: 0 }
 }
 
-/// A long exchange with half of the packets lost and with crashes.
+/// Returns a run with 20 % packet loss, crashes and clock faults, in which the acts of `tape` apply before
+/// the first turn.
 fn spec(tape: Vec<Act>) -> RunSpec {
     let assume = [("reliable", false), ("crashes", false), ("clocks", false)];
     let settings = Settings {
@@ -36,7 +37,7 @@ fn run(spec: &RunSpec) -> Engine {
     engine
 }
 
-/// How often nodes crashed and clocks were set, and the messages that were lost to chance.
+/// Returns the number of crashes in the run, and the messages dropped by random packet loss.
 fn count(engine: &Engine) -> (usize, Vec<MessageRef>) {
     let trace = engine.trace();
     let is_crash = |&event: &lightcone::base::EventId| trace.kind(event) == EventKind::Crash;
@@ -46,7 +47,7 @@ fn count(engine: &Engine) -> (usize, Vec<MessageRef>) {
 }
 
 #[test]
-fn a_fault_that_is_held_back_does_what_it_may_and_nothing_else() {
+fn restricted_fault_affects_only_the_listed_packets_and_actions() {
     let (crashes, lost) = count(&run(&spec(Vec::new())));
     assert!(crashes > 2 && lost.len() > 2, "{crashes} crashes, lost {lost:?}");
     let first = lost[0];
@@ -59,7 +60,7 @@ fn a_fault_that_is_held_back_does_what_it_may_and_nothing_else() {
 }
 
 #[test]
-fn nothing_at_all_is_the_assumption_held() {
+fn fault_restricted_to_nothing_equals_a_disabled_fault() {
     let none = ["reliable", "crashes", "clocks"].map(|fault| only(fault, &[], &[])).to_vec();
     let mut held = spec(Vec::new());
     held.set(Settings::default()).expect("the scene's own settings");
@@ -67,7 +68,7 @@ fn nothing_at_all_is_the_assumption_held() {
 }
 
 #[test]
-fn in_the_middle_of_a_run_it_holds_from_then_on() {
+fn restriction_added_mid_run_applies_from_then_on() {
     let mut engine = spec(Vec::new()).start();
     while engine.now() < TrueTime::ZERO + Duration::secs(2) && engine.step().is_ok() {}
     let (before, _) = count(&engine);
@@ -78,7 +79,7 @@ fn in_the_middle_of_a_run_it_holds_from_then_on() {
 }
 
 #[test]
-fn a_recording_goes_back_to_its_start_and_to_another_tape() {
+fn initial_restriction_survives_rewinding_but_not_replacing_the_tape() {
     let (held, free) = (spec(vec![only("crashes", &[], &[])]), spec(Vec::new()));
     let hash = |spec: &RunSpec| run(spec).trace().hash();
     let mut recording = Recording::with_tape(Arc::new(held.setup()), held.tape.clone());
@@ -93,7 +94,7 @@ fn a_recording_goes_back_to_its_start_and_to_another_tape() {
 }
 
 #[test]
-fn two_states_differ_if_a_fault_may_do_more_in_one() {
+fn state_digest_includes_fault_restrictions() {
     let digest = |packets: &[MessageRef]| spec(vec![only("reliable", packets, &[])]).start().state_digest();
     assert_eq!(digest(&[ball(0)]), digest(&[ball(0)]));
     assert_ne!(digest(&[ball(0)]), digest(&[ball(1)]));

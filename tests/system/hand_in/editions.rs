@@ -1,4 +1,5 @@
-//! Editions of lessons: the released ones, and which of them counts in the page. `cli::grade` has the grader's side.
+//! Tests released editions of lessons, and which edition's result the page shows. `cli::grade` covers the
+//! grader.
 
 use std::fs;
 
@@ -16,7 +17,7 @@ fn tasks(lesson: &StagedLesson) -> Tasks {
     Tasks::new(lesson.id, &lesson.lesson, &lesson.ids)
 }
 
-/// The points that the page shows for a lesson, and of how many.
+/// Returns the earned and maximum points that the page shows for a lesson.
 fn points(progress: &Progress, lesson: &StagedLesson) -> (usize, usize) {
     let tasks = tasks(lesson);
     match tasks.earlier(progress, true) {
@@ -25,7 +26,7 @@ fn points(progress: &Progress, lesson: &StagedLesson) -> (usize, usize) {
     }
 }
 
-/// The progress after these lessons were opened and the page was reloaded.
+/// Returns `progress` as it would be after opening `lessons` and reloading the page.
 fn opened(progress: &Progress, lessons: &[StagedLesson]) -> Progress {
     let mut model = learner();
     model.merge_progress(progress.clone(), lessons);
@@ -41,7 +42,7 @@ fn perfect(release: &str) -> String {
 }
 
 #[test]
-fn every_release_keeps_its_lessons() {
+fn lessons_of_every_release_are_archived() {
     for folder in fs::read_dir("tests/released/data").expect("the releases").flatten() {
         let release = folder.file_name().to_string_lossy().into_owned();
         if !folder.path().join("whole-course.hand-in.txt").exists() {
@@ -69,7 +70,7 @@ fn a_lesson_finished_in_any_release_stays_finished_with_full_marks() {
             let then = stored.steps(id).iter().filter(|step| !stored.evidence(id, step).is_empty()).count();
             for progress in [&stored, &opened, &resumed.progress] {
                 let (earned, of) = points(progress, lesson);
-                // A step may have moved here with its point.
+                // A step may have moved into this lesson and brought its point along.
                 assert!(
                     earned == of && earned >= then,
                     "{release}: {id} had {then}, and has {earned} of {of}"
@@ -84,7 +85,8 @@ fn a_lesson_finished_in_any_release_stays_finished_with_full_marks() {
     }
 }
 
-/// Until a lesson changes, only its steps tell the release.
+/// Stored progress has no release tag until the lesson changes, so the release must be inferred from its step
+/// IDs.
 #[test]
 fn a_lesson_of_the_last_release_stays_finished_when_it_gains_a_step() {
     let release = RELEASES[RELEASES.len() - 1];
@@ -100,11 +102,11 @@ fn a_lesson_of_the_last_release_stays_finished_when_it_gains_a_step() {
 }
 
 #[test]
-fn a_lesson_that_was_added_counts_from_its_first_answer() {
+fn newly_added_lesson_counts_only_after_its_first_answer() {
     let stored = HandIn::read(&perfect("9f2a4489")).expect("a hand-in").progress;
     let mut new: Vec<&str> =
         COURSE.iter().map(|lesson| lesson.id).filter(|id| !stored.has_work(id)).collect();
-    // A step moved to this edition with its work.
+    // A step moved into this edition, together with the work stored on it.
     let mut progress = opened(&opened(&stored, &[lesson("d223fa9d/constellation")]), &COURSE);
     assert!(new.contains(&"pbft") && progress.has_work("constellation"));
     assert_eq!([&added::uncounted(&stored), &added::uncounted(&progress)], [&new; 2]);
@@ -117,7 +119,7 @@ fn a_lesson_that_was_added_counts_from_its_first_answer() {
 }
 
 #[test]
-fn an_answer_that_a_released_page_forced_earns_its_point() {
+fn wrong_answer_forced_by_an_old_release_is_credited() {
     let lessons = [lesson(forced::LESSON)];
     for release in ["9f2a4489", "448f7403"] {
         for (version, answer, wanted) in [(1, 1, 4), (2, 2, 4), (2, 4, 3), (3, 1, 3)] {
@@ -149,7 +151,7 @@ fn a_new_learner_cannot_skip_a_step_that_was_added() {
 }
 
 #[test]
-fn an_earlier_result_counts_until_the_present_lesson_matches_it() {
+fn score_from_an_earlier_edition_counts_until_matched() {
     let lessons = [lesson("fallacies")];
     let begun = "lesson fallacies\n- working+\n- break\n- delay+ answer 3\n- pay-twice\n- retries+ answer 3\n\
         - break-again\n- remedy! answer 1\n- >summary";
@@ -180,7 +182,7 @@ fn a_lesson_finished_before_steps_had_ids_stays_finished() {
 }
 
 #[test]
-fn a_fingerprint_follows_the_tasks_and_not_the_wording() {
+fn lesson_fingerprint_depends_on_tasks_but_not_wording() {
     let text = fs::read_to_string("www/editions/448f7403/thruster.md").expect("an edition");
     let of = |text: &str| {
         let text = text.replacen('\n', "\n\nscene: thruster\n", 1);
@@ -203,6 +205,6 @@ fn a_fingerprint_follows_the_tasks_and_not_the_wording() {
         assert!(text.contains(from), "{from}");
         assert_eq!(of(&text.replace(from, to)) == of(&text), is_same, "{to}");
     }
-    // Hand-ins store it: the CRC-32 of `a=1` plus that of `c=goal`, by zlib.
+    // Hand-ins store this value. It is the sum of the CRC-32s of `a=1` and `c=goal`, computed with zlib.
     assert_eq!(editions::fingerprint("a=1 b c=goal"), "48edc4d3");
 }

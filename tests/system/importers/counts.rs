@@ -1,11 +1,11 @@
-//! The numbers of a report against an oracle that is slow and simple: clocks compared pair by pair, and arrows kept only
-//! where no other event lies between.
+//! Checks the statistics of an import report against a brute-force oracle, which compares all pairs of clocks
+//! and computes the transitive reduction directly.
 
 use std::fmt::Write;
 
 use super::{only, report};
 
-/// A generator of its own, so that a failure is repeated by its seed.
+/// A small seeded random number generator, so that failures are reproducible.
 struct Dice(u64);
 
 impl Dice {
@@ -16,7 +16,7 @@ impl Dice {
     }
 }
 
-/// A run of processes that send to one another, kept as every event's clock: a host and counts.
+/// An execution of communicating processes, stored as the host and vector clock of each event.
 #[derive(Clone)]
 struct Run {
     hosts: usize,
@@ -30,7 +30,7 @@ impl Run {
         let mut run = Self { hosts, events: Vec::new() };
         for _ in 0..events {
             let host = dice.below(hosts);
-            // Sometimes an event hears of one or two others, which may be recent or long past.
+            // Sometimes merge the clocks of one or two earlier events, which may be recent or old.
             for _ in 0..[0, 0, 1, 1, 2][dice.below(5)] {
                 if run.events.is_empty() {
                     break;
@@ -58,7 +58,8 @@ impl Run {
         all.clone().map(|one| all.clone().filter(|&other| self.before(one, other)).count() as u64).sum()
     }
 
-    /// The arrows of the transitive reduction between different hosts, by definition.
+    /// Counts the edges between different hosts in the transitive reduction of happened-before, by brute
+    /// force.
     fn edges(&self) -> usize {
         let all = 0..self.events.len();
         let is_edge = |one: usize, other: usize| {
@@ -73,7 +74,7 @@ impl Run {
         edges
     }
 
-    /// The events stand in an order of causes, so that one pass finds the longest chain.
+    /// Returns the length of the longest causal chain. The events are in causal order, so one pass is enough.
     fn longest_chain(&self) -> u64 {
         let mut heights: Vec<u64> = Vec::new();
         for event in 0..self.events.len() {
@@ -83,7 +84,8 @@ impl Run {
         heights.into_iter().max().unwrap_or(0)
     }
 
-    /// Whether every event counts itself, and knows more than each event that it knows of.
+    /// Returns whether the vector clocks are consistent: each counts its own event and is greater than the
+    /// clock of every event in its past.
     fn is_sound(&self) -> bool {
         self.events.iter().enumerate().all(|(event, (host, clock))| {
             let causes = (0..self.events.len()).filter(|&cause| self.before(cause, event));
@@ -94,7 +96,7 @@ impl Run {
         })
     }
 
-    /// Whether every event that is counted is there.
+    /// Returns whether every event that some clock refers to is present.
     fn is_whole(&self) -> bool {
         (0..self.hosts).all(|host| {
             let events = self.events.iter().filter(|event| event.0 == host).count();
@@ -108,12 +110,12 @@ impl Run {
         run
     }
 
-    /// The log with clocks that are lists, an event a line.
+    /// Formats the run as a log with one event per line and clocks written as lists.
     fn lists(&self) -> String {
         self.events.iter().map(|(host, clock)| format!("P{host} works, clock {clock:?}\n")).collect()
     }
 
-    /// The log of some of the events, as it is after `grep`.
+    /// Returns a random subset of the events and its log, as if the log had been filtered with `grep`.
     fn part(&self, seed: u64) -> (Self, String) {
         let mut dice = Dice(seed);
         let events = self.events.iter().filter(|_| dice.below(3) > 0).cloned().collect();
@@ -122,7 +124,7 @@ impl Run {
         (part, log)
     }
 
-    /// The log, its events in a random order if asked.
+    /// Formats the run as a log. If `shuffle` holds a seed, the events are written in random order.
     fn log(&self, shuffle: Option<u64>) -> String {
         let mut order: Vec<usize> = (0..self.events.len()).collect();
         if let Some(seed) = shuffle {
@@ -141,7 +143,7 @@ impl Run {
 }
 
 #[test]
-fn counts_are_those_of_the_oracle() {
+fn report_statistics_match_the_oracle() {
     for (seed, hosts, events) in
         [(1, 1, 5), (2, 2, 30), (3, 3, 60), (4, 5, 90), (5, 8, 120), (6, 13, 120), (7, 40, 60)]
     {
@@ -161,7 +163,7 @@ fn counts_are_those_of_the_oracle() {
 }
 
 #[test]
-fn the_trace_has_the_same_happens_before_event_by_event() {
+fn imported_trace_preserves_happens_before_for_every_pair() {
     let run = Run::random(11, 6, 150);
     let trace = only(&run.log(Some(3))).trace;
     let causality = lightcone::analysis::Causality::of(&trace);
@@ -176,7 +178,7 @@ fn the_trace_has_the_same_happens_before_event_by_event() {
 }
 
 #[test]
-fn a_part_of_a_log_has_the_happens_before_and_the_stamps_of_the_whole() {
+fn partial_log_preserves_happens_before_and_timestamps() {
     for seed in 1..12 {
         let (part, log) = Run::random(seed, 5, 60).part(seed);
         let execution = only(&log);
@@ -202,7 +204,7 @@ fn a_part_of_a_log_has_the_happens_before_and_the_stamps_of_the_whole() {
 }
 
 #[test]
-fn clocks_that_are_run_over_a_log_agree_with_those_that_are_worked_out() {
+fn replayed_clocks_match_on_demand_timestamps() {
     let run = Run::random(8, 8, 400);
     let trace = only(&run.log(Some(2))).trace;
     let several = trace.events().filter(|&event| trace.more_causes(event).next().is_some()).count();
@@ -225,7 +227,7 @@ fn clocks_that_are_run_over_a_log_agree_with_those_that_are_worked_out() {
 }
 
 #[test]
-fn ten_thousand_events_are_counted_at_once() {
+fn ten_thousand_events_are_analysed_at_linear_cost() {
     let run = Run::random(5, 16, 10_000);
     let log = run.log(Some(9));
     let found = super::cost::bounded(log.len(), || report(&log));
@@ -236,8 +238,9 @@ fn ten_thousand_events_are_counted_at_once() {
 }
 
 #[test]
-fn any_one_wrong_number_is_one_error_on_a_line_that_explains_it() {
-    // With the further seeds, lists easily go to the wrong hosts or seem to be two runs.
+fn one_wrong_clock_entry_gives_one_error_on_a_plausible_line() {
+    // The extra seeds are hard cases, whose list clocks are easily assigned to the wrong hosts or split into
+    // two runs.
     for seed in (0..250).chain([530, 553, 730, 1_424]) {
         let mut dice = Dice(seed);
         let (hosts, events) = (2 + dice.below(4), 8 + dice.below(20));
@@ -255,9 +258,9 @@ fn any_one_wrong_number_is_one_error_on_a_line_that_explains_it() {
             };
             let errors = only(&log).remarks.errors;
             let holds = match errors.as_slice() {
-                // A clock of nothing but zeros is the state before any event.
+                // An all-zero clock is treated as the initial state, not as an event.
                 [] => run.is_sound() || run.events[event].1.iter().all(|count| *count == 0),
-                // A name that is added to one clock looks the same as one that later clocks have lost.
+                // An entry wrongly added to one clock is indistinguishable from one missing in later clocks.
                 [_] if lines == 2 && right == 0 => true,
                 [error] => explains((error.line as usize - 1) / lines),
                 _ => false,
@@ -268,7 +271,7 @@ fn any_one_wrong_number_is_one_error_on_a_line_that_explains_it() {
 }
 
 #[test]
-fn one_wrong_number_in_a_long_log_is_one_error() {
+fn one_wrong_clock_entry_in_a_long_log_gives_one_error() {
     let run = Run::random(3, 12, 2_000);
     let host = (run.events[1_000].0 + 1) % run.hosts;
     for count in [0, 140, 9_999] {
@@ -278,8 +281,8 @@ fn one_wrong_number_in_a_long_log_is_one_error() {
 }
 
 #[test]
-fn whichever_lines_are_missing_the_rest_keeps_its_order_and_has_no_error() {
-    // With the further seeds, lists easily go to the wrong hosts.
+fn missing_lines_cause_no_errors_and_preserve_causal_order() {
+    // The extra seeds are hard cases, whose list clocks are easily assigned to the wrong hosts.
     for seed in (0..120).chain([519, 537, 849]) {
         let mut dice = Dice(seed);
         let mut part = Run::random(seed, 3 + dice.below(3), 16 + dice.below(20));

@@ -1,5 +1,5 @@
-//! What strangers may drop on the page: mutilated logs, impossible clocks and any expression. Whatever comes is read or
-//! refused in one sentence. Large logs are in `tests/sweeps/importers.rs`.
+//! Tests the importers on untrusted input: mutated logs, impossible clocks and arbitrary regexes. Each must
+//! be parsed or rejected with a one-sentence error. Large logs are tested in `tests/sweeps/importers.rs`.
 
 use std::sync::LazyLock;
 
@@ -12,7 +12,7 @@ use proptest::prelude::*;
 
 use super::soundness::{hold, hold_trace, read};
 
-/// A log of every format, those of ShiViz first.
+/// Sample logs in every format, starting with the ShiViz ones.
 static LOGS: LazyLock<Vec<&str>> = LazyLock::new(|| {
     let story = super::formats::STORY.iter().map(|(_, log)| *log).filter(|log| !log.is_empty());
     let others = [
@@ -29,9 +29,9 @@ static LOGS: LazyLock<Vec<&str>> = LazyLock::new(|| {
     story.chain(others).collect()
 });
 
-/// The fuzzer begins with the same files.
+/// The fuzzer uses the same sample logs as its seed corpus.
 #[test]
-fn every_reader_has_a_log_to_mutilate() {
+fn every_format_has_a_sample_log_to_mutate() {
     for format in ALL {
         let options = super::formats::options_for(format.id);
         let is_its = |log: &&str| read(log.as_bytes(), &options).is_ok_and(|it| it.format == format.id);
@@ -39,7 +39,7 @@ fn every_reader_has_a_log_to_mutilate() {
     }
 }
 
-/// Letters of which a change is made: those that mean something in some format.
+/// The bytes that random edits insert, chosen because they are significant in some log format.
 const LETTERS: &[u8] = b"{}[]()\"\\:,.0123456789 -=<>|@&#+\n\r\tabz_\xff\xc3\0";
 
 #[test]
@@ -60,7 +60,7 @@ fn a_lost_message_of_the_first_node_to_itself_is_drawn_as_text() {
     assert!(!log_figure::text(trace, Axis::TrueTime).is_empty());
 }
 
-/// A change to a text: where, how much is taken out, and what is put in.
+/// A text mutation: `(position, number of bytes to remove, bytes to insert)`.
 type Edit = (usize, usize, Vec<u8>);
 
 fn edits() -> impl Strategy<Value = Vec<Edit>> {
@@ -82,12 +82,12 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 400, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn mutilated_logs_are_read_or_refused(log in 0..LOGS.len(), edits in edits()) {
+    fn mutated_logs_parse_or_fail_cleanly(log in 0..LOGS.len(), edits in edits()) {
         hold(&read(&changed(LOGS[log], &edits), &Options::default()));
     }
 
     #[test]
-    fn lines_in_any_order_are_the_same_log(log in 0..2_usize, order in Just((0..6).collect::<Vec<usize>>()).prop_shuffle()) {
+    fn event_order_in_the_file_does_not_affect_the_result(log in 0..2_usize, order in Just((0..6).collect::<Vec<usize>>()).prop_shuffle()) {
         let lines: Vec<&str> = LOGS[log].lines().collect();
         let shuffled: Vec<&str> = order.iter().flat_map(|&event| &lines[2 * event..2 * event + 2]).copied().collect();
         let found = read(shuffled.join("\n").as_bytes(), &Options::default()).expect("a log");
@@ -96,7 +96,7 @@ proptest! {
     }
 
     #[test]
-    fn clocks_that_nothing_could_have_shown_are_told(
+    fn inconsistent_random_clocks_are_always_reported(
         clocks in prop::collection::vec((0..4_usize, prop::collection::vec(0..6_u32, 4)), 1..14)
     ) {
         let entry = |(host, count): (usize, &u32)| format!("\"h{host}\":{count}");
@@ -107,12 +107,12 @@ proptest! {
         let log: String = clocks.iter().map(line).collect();
         let found = read(log.as_bytes(), &Options::default());
         hold(&found);
-        // Clocks most of which do not count their own hosts are no log.
+        // A log may be rejected only if most of its clocks have no entry for their own host.
         let Ok(found) = found else {
             prop_assert!(clocks.iter().filter(|(host, counts)| counts[*host] == 0).count() * 2 > clocks.len());
             return Ok(());
         };
-        // What is told to be whole and sound is: every clock is what the arrows say.
+        // If no errors or gaps are reported, the clocks must agree with the imported causal graph.
         let execution = &found.executions[0];
         if execution.remarks.errors.is_empty() && execution.remarks.gaps.count == 0 {
             let stated: u32 = clocks.iter().flat_map(|(_, counts)| counts).sum();
@@ -122,7 +122,7 @@ proptest! {
     }
 
     #[test]
-    fn any_expression_is_used_or_refused(
+    fn random_regexes_work_or_fail_cleanly(
         expression in "[(){}\\[\\]?<>:=!*+|.^$\\\\dwsnSab0-9,-]{0,24}",
         delimiter in "[(){}\\[\\]?<>*+|.^$\\\\ab\\n=-]{0,12}",
     ) {
@@ -134,7 +134,7 @@ proptest! {
     }
 
     #[test]
-    fn mutilated_figures_are_drawn_or_refused(edits in edits()) {
+    fn mutated_figures_parse_or_fail_cleanly(edits in edits()) {
         let text = "lanes a, b, c\na -> b +2: x & b -x a by c: y\nwait 2\nc crashes\na -> b, a: z # w\nc restarts\n";
         let text = String::from_utf8_lossy(&changed(text, &edits)).into_owned();
         match notation::read(&text) {
@@ -157,7 +157,7 @@ fn the_fuzzer_starts_from_a_log_of_every_format() {
 }
 
 #[test]
-fn a_table_a_style_sheet_and_json_that_is_cut_off_are_refused() {
+fn tensor_shapes_css_and_truncated_json_are_rejected() {
     for (text, says) in [
         ("conv1 shape [1, 64, 112]\nconv2 shape [1, 128, 56]\nconv3 shape [1, 256, 28]\n", "no event"),
         ("a {order: 1}\nb {order: 2}\np {opacity: 1}\n", "no event was found"),

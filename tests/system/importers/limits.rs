@@ -1,10 +1,11 @@
-//! The manual lists the limits as they are. That they are kept is tried in `tests/sweeps/importers.rs`.
+//! Checks that the manual lists the actual input limits. `tests/sweeps/importers.rs` checks that they are
+//! enforced.
 
 use lightcone::formats::{Unread, notation};
 use lightcone_import::limits::*;
 
 #[test]
-fn the_table_of_the_manual_has_every_limit_as_it_is() {
+fn documented_limits_match_the_constants() {
     let manual =
         std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/reference/log-formats.md"))
             .expect("the manual");

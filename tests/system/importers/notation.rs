@@ -1,4 +1,4 @@
-//! The page about the notation is right: every figure on it can be read, and does what it says.
+//! Checks that every example figure in `www/notation.md` parses and behaves as that page describes.
 
 use lightcone::analysis::{Causality, Relation};
 use lightcone::app::log_figure::{self, Form};
@@ -7,7 +7,7 @@ use lightcone::diagram::{Axis, Theme};
 use lightcone::formats::notation::{self, Figure};
 use lightcone::sim::{EventKind, MessageState, Trace};
 
-/// The figures of the page, in order.
+/// Parses the example figures in `www/notation.md`, in order.
 fn figures() -> Vec<Figure> {
     let page = include_str!("../../../www/notation.md");
     let texts = page.split("```figure\n").skip(1).map(|rest| rest.split("```").next().unwrap_or_default());
@@ -22,22 +22,23 @@ fn event(trace: &Trace, label: &str) -> EventId {
     trace.events().find(|&event| trace.label(event) == label).unwrap_or_else(|| panic!("{label} happens"))
 }
 
-/// What the text round each figure says of it: what each lane does, in order. A receive is written `<label`, and a send
+/// The expected events on each lane of each example figure. A receive is written `<label`, and a send
 /// `label>`.
 const SAID: [&str; 11] = [
     "alice: dear Bob>, <dear Alice, a parcel>, a note that overtakes it>. bob: dear Alice>, <dear Bob, wonders. \
      carol: <a note that overtakes it, never seen>, <a parcel",
-    // Three lines pass.
+    // A wait of three time steps.
     "a: first. b: much later",
-    // They cross.
+    // The two messages cross.
     "a: question>, <question. b: question>, <question",
     "ground station: wake up>. sat-1: <wake up",
-    // The answer stands on the next line.
+    // The reply is on the line after the request.
     "client: request>, <reply. server: <request, reply>",
-    // The fast one overtakes the slow one, and what comes twice comes before the next line and before the third.
+    // The fast message overtakes the slow one. The duplicated one arrives before the next line, and again
+    // before the third.
     "a: slow>, fast>, again and again>, never seen>, <enough, one more>. \
      b: <fast, <slow, <again and again, enough>, <again and again. c: <one more, <enough",
-    // cleo hears the answer first, and hands the question on first.
+    // cleo receives the answer first, but delivers the question first.
     "ann: when?>. ben: <when?, at noon>. cleo: <at noon, <when?, delivers when?, delivers at noon",
     "a: work, yes, the log, no answer, , , , ",
     "a: mine>. b: <mine, believes it",
@@ -46,7 +47,7 @@ const SAID: [&str; 11] = [
 ];
 
 #[test]
-fn every_figure_shows_what_the_text_says() {
+fn every_example_figure_has_the_documented_events() {
     for (Figure { trace, .. }, said) in figures().iter().zip(SAID) {
         let event = |event: EventId| match trace.kind(event) {
             EventKind::Send => format!("{}>", trace.label(event)),
@@ -69,7 +70,7 @@ fn every_figure_of_the_page_is_drawn() {
     for Figure { title, trace } in &figures {
         let svg = log_figure::svg(title, trace, &form());
         assert!(svg.ends_with("</svg>\n"), "{title}");
-        // Nobody has said how long anything takes.
+        // A figure has no real durations, so none may be shown.
         assert!(!svg.contains(" ms"), "{svg}");
         for event in trace.events() {
             assert!(trace.causes(event).all(|cause| trace.at(cause) < trace.at(event)), "{title}");
@@ -78,7 +79,7 @@ fn every_figure_of_the_page_is_drawn() {
 }
 
 #[test]
-fn the_first_figure_shows_what_it_says() {
+fn first_example_has_crossing_overtaking_and_lost_messages() {
     let Figure { title, trace } = figures().remove(0);
     assert_eq!(
         (title.as_str(), trace.names()),
@@ -98,13 +99,13 @@ fn the_first_figure_shows_what_it_says() {
 }
 
 #[test]
-fn the_crossed_letters_are_drawn_as_ever() {
+fn first_example_matches_its_golden_picture() {
     let Figure { title, trace } = figures().remove(0);
     crate::golden::check("notation", &log_figure::picture(&title, &trace, &form()).draw());
 }
 
 #[test]
-fn no_word_of_a_figure_is_lost_at_its_edge() {
+fn no_figure_label_is_dropped_at_common_widths() {
     for (Figure { title, trace }, said) in figures().iter().zip(SAID) {
         for width in [640.0, 960.0, 1200.0] {
             let picture = log_figure::picture(title, trace, &Form { width, ..form() });

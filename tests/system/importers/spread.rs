@@ -1,10 +1,12 @@
-//! Logs that say once what holds for many events, as stores and tools give them out.
+//! Tests for importing the output of log stores and tools that state shared fields, such as the host, once
+//! for many events.
 
 use lightcone::formats::{Options, import};
 
 use super::report;
 
-/// How many hosts, events and arrows there are, and the lines of errors.
+/// Returns the numbers of hosts, events and causal edges in a log. Asserts that the log has no errors or
+/// gaps.
 fn counts(log: &str) -> (usize, usize, usize) {
     let report = report(log);
     assert!(report.errors.is_empty() && report.gaps == 0, "{report:?}");
@@ -12,7 +14,7 @@ fn counts(log: &str) -> (usize, usize, usize) {
 }
 
 #[test]
-fn lines_of_loki_are_read_as_if_they_stood_alone() {
+fn lines_in_a_loki_response_are_parsed_like_plain_log_lines() {
     let answer = |one: &str, other: &str| {
         let quoted = |line: &str| serde_json::Value::from(line).to_string();
         format!(
@@ -33,7 +35,7 @@ fn lines_of_loki_are_read_as_if_they_stood_alone() {
     ] {
         assert_eq!(counts(&answer(one, other)), (2, 2, 1), "{one}");
     }
-    // What is told of a line is told of the line of the file.
+    // An error in an embedded log line is reported with its line number in the enclosing file.
     let wrong = report(&answer("{\"clock\":{\"web\":1}}", "{\"clock\":{\"web\":5,\"cart\":1}}"));
     assert_eq!(wrong.errors.iter().map(|error| error.line).collect::<Vec<_>>(), [2]);
     let bad = import(answer("started", "started").as_bytes(), &Options::default()).expect_err("no causes").0;
@@ -41,7 +43,7 @@ fn lines_of_loki_are_read_as_if_they_stood_alone() {
 }
 
 #[test]
-fn columns_may_be_named_apart_from_their_rows() {
+fn json_tables_with_separate_column_names_are_imported() {
     for log in [
         r#"{"tables":[{"name":"PrimaryResult","columns":[{"name":"id","type":"string"},{"name":"operation_Id","type":"string"},
             {"name":"operation_ParentId","type":"string"},{"name":"cloud_RoleName","type":"string"}],
@@ -53,7 +55,7 @@ fn columns_may_be_named_apart_from_their_rows() {
 }
 
 #[test]
-fn spans_of_an_agent_belong_to_the_service_before_them() {
+fn apm_spans_take_their_service_from_the_preceding_metadata() {
     let log = r#"{"metadata":{"service":{"name":"web","agent":{"name":"nodejs"}}}}
         {"transaction":{"id":"a","trace_id":"t","name":"GET /cart","duration":80.5,"timestamp":1714557600010000}}
         {"span":{"id":"b","trace_id":"t","parent_id":"a","name":"GET cart","duration":60,"timestamp":1714557600015000}}
@@ -67,7 +69,7 @@ fn spans_of_an_agent_belong_to_the_service_before_them() {
 }
 
 #[test]
-fn googles_spans_may_have_typed_values() {
+fn google_cloud_spans_with_typed_values_are_imported() {
     let span = |id: &str, more: &str, module: &str, second: u32| {
         format!(
             r#"{{"name":"projects/p/traces/t/spans/{id}","spanId":"{id}",{more}"displayName":{{"value":"of {module}"}},
@@ -86,13 +88,13 @@ fn googles_spans_may_have_typed_values() {
 }
 
 #[test]
-fn flows_between_threads_are_messages() {
+fn chrome_flows_between_threads_become_messages() {
     let flow = r#"[{"name":"process_name","ph":"M","pid":1,"tid":1,"args":{"name":"Browser"}},
         {"name":"post","ph":"X","ts":100,"dur":20,"pid":1,"tid":1},
         {"name":"ipc","cat":"flow","ph":"s","id":17,"ts":105.5,"pid":1,"tid":1},
         {"name":"handle","ph":"X","ts":150,"dur":30,"pid":2,"tid":7},
         {"name":"ipc","cat":"flow","ph":"f","bp":"e","id":17,"ts":151,"pid":2,"tid":7}"#;
-    // Chrome need not close its list.
+    // A Chrome trace may omit the closing bracket of its event list.
     for log in [format!("{flow}]"), format!("{flow},\n"), format!("{{\"traceEvents\":{flow}]}}")] {
         assert_eq!(counts(&log), (2, 6, 1), "{log}");
         assert_eq!(super::only(&log).trace.names(), ["Browser", "2"]);
@@ -103,7 +105,7 @@ fn flows_between_threads_are_messages() {
 }
 
 #[test]
-fn a_list_that_was_cut_off_is_read_as_far_as_it_goes() {
+fn truncated_json_array_is_imported_up_to_the_truncation() {
     let log = "[{\"node\":\"a\",\"clock\":{\"a\":1}},\n{\"node\":\"b\",\"clock\":{\"a\":1,\"b\":1}},\n{\"node\":\"b\",\"clo";
     let execution = super::only(log);
     assert_eq!((execution.trace.len(), execution.trace.messages()), (2, 1));
@@ -112,7 +114,7 @@ fn a_list_that_was_cut_off_is_read_as_far_as_it_goes() {
 }
 
 #[test]
-fn what_has_a_name_is_refused_by_it() {
+fn error_names_a_recognised_but_unsupported_format() {
     for (text, name) in [
         ("services:\n  web:\n    image: nginx\n    ports:\n      - \"80:80\"\n", "YAML"),
         ("- host: a\n  clock: {a: 1}\n- host: b\n  clock: {a: 1, b: 1}\n", "YAML"),
@@ -129,7 +131,7 @@ fn what_has_a_name_is_refused_by_it() {
 }
 
 #[test]
-fn arrows_say_which_way_a_message_goes() {
+fn message_direction_is_inferred_from_arrows_and_fields() {
     for log in [
         "[P1] L=1 send m1 -> P2\n[P2] L=2 recv m1 <- P1\n",
         "10:00:00.000 S0 -> S1 RequestVote id=1\n10:00:00.002 S1 <- S0 RequestVote id=1\n",

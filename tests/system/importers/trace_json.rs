@@ -1,5 +1,5 @@
-//! The object is read back as a stranger would read it, and its stamps are compared with a walk over its own
-//! causes.
+//! Tests of the JSON export of a run. They parse the output as an independent consumer would, and check its
+//! logical timestamps against a traversal of the exported causes.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -13,7 +13,8 @@ use lightcone::sim::{
 };
 use serde_json::{Value, json};
 
-/// Tells both neighbours a number every millisecond, and passes on what it hears, once.
+/// A test program that sends a number to both neighbours every millisecond. The next node in the ring
+/// forwards its message one more hop.
 #[derive(Clone, serde::Serialize)]
 struct Gossip;
 
@@ -56,7 +57,8 @@ fn nth(nth: u32) -> MessageRef {
     MessageRef { from: A, to: B, nth, copy: 0 }
 }
 
-/// A run in which a hand drops, doubles and delays messages, crashes and pauses nodes and sets a clock.
+/// Runs `Gossip` on a ring of three nodes for 20 ms. Each entry of `acts` is a turn number and an
+/// intervention to apply after that turn.
 fn run(acts: &[(u64, Act)]) -> Engine {
     let mut script = Script::default();
     script.order(Duration::micros(500), A, "look \"up\"", 0);
@@ -85,7 +87,7 @@ fn run(acts: &[(u64, Act)]) -> Engine {
 }
 
 fn acts() -> Vec<(u64, Act)> {
-    // Turn 1 is the order, and turn 2 is the first timer, at which a tells b and c.
+    // Turn 1 is the scripted command. Turn 2 is the first timer, at which node a sends to b and c.
     vec![
         (1, Act::SetClock(B, WallReading(-5_000_000_000))),
         (2, Act::Duplicate(nth(0))),
@@ -130,7 +132,7 @@ fn causes(event: &Value) -> Vec<usize> {
 }
 
 #[test]
-fn the_head_says_what_the_run_is_a_function_of() {
+fn export_includes_the_scene_seed_settings_and_tape() {
     let engine = run(&acts());
     let object = export(&engine);
     assert_eq!(object["format"], 1);
@@ -159,7 +161,7 @@ fn the_head_says_what_the_run_is_a_function_of() {
 }
 
 #[test]
-fn stamps_agree_with_a_walk_over_the_causes() {
+fn exported_timestamps_match_a_traversal_of_the_causes() {
     let object = export(&run(&acts()));
     let events = rows(&object, "events");
     assert!(events.len() > 50, "{} events", events.len());
@@ -194,7 +196,7 @@ fn stamps_agree_with_a_walk_over_the_causes() {
 }
 
 #[test]
-fn messages_tell_their_whole_story() {
+fn exported_messages_include_their_events_state_and_fate() {
     let engine = run(&acts());
     let object = export(&engine);
     let events = rows(&object, "events");
@@ -234,7 +236,7 @@ fn messages_tell_their_whole_story() {
 }
 
 #[test]
-fn spans_say_what_held_and_for_how_long() {
+fn exported_spans_include_their_kind_subject_and_end() {
     let object = export(&run(&acts()));
     let spans: Vec<(&str, &str, bool)> = rows(&object, "spans")
         .iter()
@@ -256,7 +258,7 @@ fn spans_say_what_held_and_for_how_long() {
 }
 
 #[test]
-fn operations_and_beliefs_have_rows_of_their_own() {
+fn operations_and_beliefs_are_exported_and_reimported() {
     let object = export(&run(&acts()));
     let at = 500_000;
     let write = json!({
@@ -270,7 +272,7 @@ fn operations_and_beliefs_have_rows_of_their_own() {
     let crash = rows(&object, "events").iter().find(|event| event["kind"] == "crash").expect("a crashes");
     let belief = json!({"node": 0, "says": "b is near", "from_ns": at, "to_ns": crash["true_ns"]});
     assert_eq!(object["beliefs"], json!([belief]));
-    // Read back, they say the same.
+    // Importing the export gives the same operations and beliefs.
     let read = import(object.to_string().as_bytes(), &Options::default()).expect("a run");
     let says = |trace: &Trace| {
         let note = |note: Note<'_>| (note.kind, note.says(trace), note.from, note.to);
@@ -282,7 +284,7 @@ fn operations_and_beliefs_have_rows_of_their_own() {
 }
 
 #[test]
-fn numbers_keep_every_digit_in_javascript() {
+fn exported_numbers_are_exactly_representable_in_javascript() {
     fn check(value: &Value) {
         match value {
             Value::Number(number) => {
@@ -301,7 +303,7 @@ fn numbers_keep_every_digit_in_javascript() {
 }
 
 #[test]
-fn what_the_pipe_says_is_passed_on() {
+fn export_propagates_write_errors() {
     struct Closed;
     impl std::io::Write for Closed {
         fn write(&mut self, _: &[u8]) -> std::io::Result<usize> {

@@ -1,4 +1,4 @@
-//! What a worker has read is on the page what it would be without a worker.
+//! Tests that importing through the web worker protocol gives the same result as importing directly.
 
 use lightcone::formats::worker::answer;
 use lightcone::formats::worker_protocol::{Answer, Ask, ask, unpack};
@@ -7,7 +7,8 @@ use lightcone::sim::Trace;
 
 use super::formats::{STORY, options_for};
 
-/// A log with every kind of error, two executions, junk, several messages into one event and stated readings.
+/// A malformed log with an unparsable line, several kinds of vector clock error, and an event that receives
+/// several messages.
 pub(super) const TROUBLES: &str = "junk\na {\"a\":1}\nx\nb {\"b\":1}\ny\nc {\"c\":1, \"a\":1, \"b\":1}\nboth\nc {\"c\":4, \"z\":1}\n\
     gap\na {\"a\":1}\nagain\na {\"a\":2, \"b\":9}\ntoo much\n";
 
@@ -34,13 +35,14 @@ pub(super) fn assert_same(one: &Trace, other: &Trace, what: &str) {
 }
 
 #[test]
-fn logs_of_every_format_come_through_unchanged() {
+fn worker_import_matches_direct_import_for_every_format() {
     let several = "--- one ---\na {\"a\":1}\nx\n--- two ---\nb {\"b\":1}\ny\n";
     let delimited = Options { delimiter: Some("^--- (?<trace>\\S*) ---$".to_owned()), ..Options::default() };
     let story =
         STORY.into_iter().filter(|(_, log)| !log.is_empty()).map(|(format, log)| (log, options_for(format)));
     let run = (include_str!("../../logs/run.json"), Options::default());
-    // Tables travel in chunks of 1,024 rows: the events fill three, and the messages one and a half.
+    // Tables are transferred in chunks of 1,024 rows. The events of this log fill three chunks, and its
+    // messages one and a half.
     let pair = |n| format!("a {{\"a\":{n}}}\nasks {n}\nb {{\"a\":{n}, \"b\":{n}}}\nhears\n");
     let long: String = (1..=1_536).map(pair).collect();
     let plain = story.chain([run, (&long, Options::default()), (TROUBLES, Options::default())]);
@@ -57,7 +59,7 @@ fn logs_of_every_format_come_through_unchanged() {
 }
 
 #[test]
-fn what_cannot_be_read_is_refused_in_the_same_words() {
+fn worker_returns_the_same_error_as_a_direct_import() {
     let fields = Fields { host: Some("node".to_owned()), ..Fields::default() };
     let options = Options { parser: Some("(?<host>a)(?=b)".to_owned()), fields, ..Options::default() };
     let Some(Answer::Log(Err(why))) = through("a", &options) else { panic!("look-ahead") };
@@ -65,7 +67,7 @@ fn what_cannot_be_read_is_refused_in_the_same_words() {
 }
 
 #[test]
-fn figures_and_their_mistakes_come_through() {
+fn worker_returns_parsed_figures_and_syntax_errors() {
     let text = "title T\na -> b +1 +4: twice & b -> a: x\na -x b by storm: gone\nwait 3\nb pauses\nwait\nb resumes\nb crashes";
     let direct = notation::read(text).expect("a figure");
     let asked = ask(&Ask::Figure);
@@ -80,7 +82,7 @@ fn figures_and_their_mistakes_come_through() {
 }
 
 #[test]
-fn bytes_that_were_cut_off_are_no_answer() {
+fn truncated_replies_and_invalid_requests_are_rejected() {
     let bytes =
         answer(&ask(&Ask::Log(Box::default(), vec![(String::new(), TROUBLES.len())])), TROUBLES.as_bytes());
     assert!(unpack(&bytes).is_some());

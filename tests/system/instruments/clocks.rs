@@ -1,4 +1,4 @@
-//! The instrument `clocks`: what it draws is what the clocks read, and its rulers follow the hand.
+//! Tests that the `clocks` instrument draws the actual clock readings and that its rulers follow a drag.
 
 use lightcone::app::instrument::{InstrumentMsg, message};
 use lightcone::app::{Model, Msg, Phase};
@@ -10,7 +10,7 @@ use proptest::prelude::*;
 use super::{DESKTOP, PHONE, asked, faults, shown, solved, texts};
 use crate::lessons::pictures::wait;
 
-/// The numbers that end the texts of a class, each with its middle.
+/// Returns the trailing number and the centre point of each text drawn with the given class.
 fn numbers(instrument: &Instrument, class: &str) -> Vec<(f64, Point)> {
     let number = |text: &str| text.trim_end_matches(" ms").rsplit(' ').next()?.replace('−', "-").parse().ok();
     let all = texts(&instrument.drawing, class).into_iter();
@@ -21,7 +21,8 @@ fn values(instrument: &Instrument, class: &str) -> Vec<f64> {
     numbers(instrument, class).into_iter().map(|(value, _)| value).collect()
 }
 
-/// The wall clock in milliseconds at a node's first event with this label.
+/// Returns the wall-clock reading, in milliseconds, at the node's first event whose label starts with
+/// `label`, or `None` if there is no such event.
 fn wall(model: &Model, node: &str, label: &str) -> Option<f64> {
     let trace = model.trace();
     let event = trace
@@ -30,7 +31,7 @@ fn wall(model: &Model, node: &str, label: &str) -> Option<f64> {
     Some(trace.wall(event).0 as f64 / 1e6)
 }
 
-/// Checks that the tile with the higher stamp is further up, or on a phone further right.
+/// Asserts that the tile with the higher timestamp is drawn above the other tile, or to its right on a phone.
 fn assert_ordered(instrument: &Instrument, is_phone: bool) {
     if let [(one, here), (other, there)] = numbers(instrument, "order-stamp")[..]
         && one != other
@@ -44,12 +45,13 @@ fn assert_ordered(instrument: &Instrument, is_phone: bool) {
 }
 
 #[test]
-fn a_step_s_stamps_are_its_clocks_readings_and_lie_on_their_rulers() {
+fn timestamps_match_the_clock_readings_and_align_with_their_rulers() {
     let writes = &[("G1", "write 11"), ("G2", "write 12")][..];
     let commands = &[("G1", "wheels off"), ("G2", "turn")][..];
     let exchange =
         &[("Client", "Request"), ("Client", "Reply"), ("Server", "Request"), ("Server", "Reply")][..];
-    // With the milliseconds of the ruler's unit, and those that the program adds to a reading.
+    // `unit` is the ruler's unit, and `added` is the offset that the program adds to a clock reading. Both
+    // are in milliseconds.
     for (lesson, step, events, unit, added) in [
         ("frozen/last-write-wins", "lost-write", writes, 1e3, 0.0),
         ("frozen/last-write-wins", "drag-clock", writes, 1.0, 0.0),
@@ -75,7 +77,7 @@ fn a_step_s_stamps_are_its_clocks_readings_and_lie_on_their_rulers() {
             };
             assert!(row.windows(2).any(|pair| miss(pair) < 1.0), "{step}: {stamp} is off its ruler");
         }
-        // A store's box is on top, with the higher stamp. A list of commands begins with the lower.
+        // A store shows the higher timestamp on top, whereas a list of commands starts with the lower one.
         if events == commands {
             let order = numbers(&instrument, "order-stamp");
             assert!(order.is_sorted_by(|upper, lower| upper.0 <= lower.0 && upper.1.y < lower.1.y), "{step}");
@@ -86,7 +88,8 @@ fn a_step_s_stamps_are_its_clocks_readings_and_lie_on_their_rulers() {
     }
 }
 
-/// The Lab on `two-clocks` at its end, with milliseconds ahead, per cent of drift and milliseconds of jump.
+/// Runs the `two-clocks` scene to the end in the Lab and shows the `clocks` instrument. `ahead` and `jump`
+/// are in milliseconds, and `drift` is a percentage.
 fn lab(seed: u32, [ahead, drift, jump]: [i64; 3]) -> Model {
     let mut model = Model::new(scenes::find("two-clocks").expect("a scene"));
     model.update(Msg::Seed(seed.to_string()));
@@ -105,7 +108,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 40, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn rulers_stamps_and_verdicts_follow_the_dials_also_after_going_back(
+    fn rulers_timestamps_and_verdicts_match_the_dials_even_after_rewinding(
         seed: u32, ahead in 0..=60_i64, drift in -30..=20_i64, jump in -60..=60_i64,
     ) {
         let mut model = lab(seed, [ahead, drift, jump]);
@@ -133,7 +136,8 @@ proptest! {
     }
 }
 
-/// Drags a handle, and checks that the reading at a share of its width has moved as far, to within the handle's step.
+/// Drags the `nth` handle by `by` pixels, and asserts that the ruler moves equally far, to within 10 pixels
+/// because a handle moves in steps. `share` is the point measured, as a fraction of the handle's width.
 fn assert_follows(mut model: Model, nth: usize, share: f64, by: f64) {
     let before = shown(&model, DESKTOP);
     let handle = &before.handles[nth];
@@ -157,7 +161,7 @@ fn assert_follows(mut model: Model, nth: usize, share: f64, by: f64) {
 }
 
 #[test]
-fn a_drag_moves_a_ruler_by_as_many_pixels() {
+fn ruler_moves_by_the_dragged_distance() {
     for by in [-50.0, -130.0] {
         for (lesson, step) in [
             ("frozen/last-write-wins", "drag-clock"),
@@ -176,7 +180,7 @@ fn a_drag_moves_a_ruler_by_as_many_pixels() {
 }
 
 #[test]
-fn the_write_is_lost_once_the_ruler_is_dragged_past_the_20_ms_between_the_writes() {
+fn write_is_lost_once_the_clock_offset_exceeds_the_gap_between_writes() {
     let mut model = asked("frozen/last-write-wins", "drag-clock");
     for presses in 1..=11 {
         let handle = shown(&model, PHONE).handles.remove(0);
@@ -187,7 +191,7 @@ fn the_write_is_lost_once_the_ruler_is_dragged_past_the_20_ms_between_the_writes
 }
 
 #[test]
-fn no_clock_keeps_both_of_two_concurrent_writes_but_version_vectors_do() {
+fn only_version_vectors_keep_both_concurrent_writes() {
     let mut model = asked("2acc4a78/last-write-wins", "keep-both");
     for (dial, value, expected, tank) in [
         ("ahead", 60_000_000, ["✓ kept", "✕ lost"], "Tank overflows"),
@@ -206,7 +210,7 @@ fn no_clock_keeps_both_of_two_concurrent_writes_but_version_vectors_do() {
 }
 
 #[test]
-fn the_vectors_on_screen_explain_what_the_store_keeps() {
+fn version_vectors_are_shown_with_the_writes_that_the_store_keeps() {
     let words = |model: &Model, class| {
         Vec::from_iter(texts(&shown(model, DESKTOP).drawing, class).into_iter().map(|(text, _)| text))
     };
@@ -219,7 +223,7 @@ fn the_vectors_on_screen_explain_what_the_store_keeps() {
 }
 
 #[test]
-fn an_offset_outside_the_four_stamps_makes_a_journey_negative() {
+fn offset_outside_the_ntp_bounds_shows_a_negative_latency() {
     let mut model = solved("frozen/ntp", "range");
     assert_eq!(values(&shown(&model, DESKTOP), "offset"), [400.0, 200.0, 300.0]);
     for (offset, journeys) in [(250, [150.0, 50.0]), (450, [-50.0, 250.0]), (190, [210.0, -10.0])] {
@@ -230,7 +234,7 @@ fn an_offset_outside_the_four_stamps_makes_a_journey_negative() {
 }
 
 #[test]
-fn nothing_gives_away_an_open_question() {
+fn clocks_do_not_reveal_the_answer_to_an_open_question() {
     for (lesson, step, class, answer) in [
         ("frozen/last-write-wins", "lost-write", "verdict", "✕ lost"),
         ("frozen/stopwatch", "ping", "result", "−970"),
@@ -251,7 +255,7 @@ fn nothing_gives_away_an_open_question() {
 }
 
 #[test]
-fn the_call_is_drawn_between_the_two_people_and_between_the_two_commands() {
+fn phone_call_is_drawn_between_the_callers_and_between_their_commands() {
     let drawing = shown(&solved("phone-call", "clock-ahead"), DESKTOP).drawing;
     let at = |class, words: &str| {
         texts(&drawing, class).into_iter().find(|(text, _)| text == words).expect("it is drawn").1.middle()

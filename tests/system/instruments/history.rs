@@ -1,4 +1,5 @@
-//! The instrument `history`: its points against the checker, by brute force on small histories.
+//! Tests of the `history` instrument. On small histories, a brute-force search over its draggable
+//! linearization points must agree with the linearizability checker.
 
 use std::fmt::Write as _;
 
@@ -46,7 +47,9 @@ fn is_linearizable(model: &Model) -> bool {
     History::of(model.trace()).judge(Level::Linearizable).is_kept()
 }
 
-/// Tries every order of the remaining handles, each point as early as its track and the point before it allow.
+/// Returns whether some ordering of the remaining linearization points (`rest`) explains every read. Each
+/// point is dragged to the earliest position that its operation and the previous point allow. `after` is the
+/// x coordinate of the previous point.
 fn can_explain(model: &mut Model, rest: &[Handle], after: f64) -> bool {
     if rest.is_empty() {
         return is_explained(&shown(model, DESKTOP));
@@ -60,7 +63,8 @@ fn can_explain(model: &mut Model, rest: &[Handle], after: f64) -> bool {
     })
 }
 
-/// Some placing explains every read exactly if the checker finds an order, and no point leaves its bar.
+/// Asserts that the linearization points can be arranged to explain every read if and only if the history is
+/// linearizable, and that no point can be dragged outside its operation's bar.
 fn check(model: &mut Model) {
     let (first, is_kept) = (shown(model, DESKTOP), is_linearizable(model));
     assert_eq!(can_explain(model, &first.handles, 0.0), is_kept, "{:?}", first.twin);
@@ -84,7 +88,7 @@ fn check(model: &mut Model) {
 }
 
 #[test]
-fn the_gap_appears_with_the_answer_and_goes_with_write_back() {
+fn violation_proof_appears_after_answering_and_disappears_with_write_back() {
     let mut model = asked("frozen/promises", "find-an-order");
     let open = shown(&model, DESKTOP);
     assert!(!has_proof(&open) && !open.drawing.description.contains("No order") && open.handles.len() == 3);
@@ -98,7 +102,7 @@ fn the_gap_appears_with_the_answer_and_goes_with_write_back() {
 }
 
 #[test]
-fn the_steps_have_an_order_exactly_if_they_are_linearizable_also_after_going_back() {
+fn lesson_histories_can_be_ordered_iff_linearizable_even_after_rewinding() {
     for (lesson, step) in [
         ("frozen/promises", "find-an-order"),
         ("frozen/promises", "repair"),
@@ -120,7 +124,7 @@ fn the_steps_have_an_order_exactly_if_they_are_linearizable_also_after_going_bac
 }
 
 #[test]
-fn an_opened_log_shows_its_stale_read() {
+fn imported_history_shows_its_stale_read() {
     let mut model = opened(&std::fs::read_to_string("examples/stale-read.edn").expect("the example"));
     let instrument = shown(&model, DESKTOP);
     assert!(says(&instrument, "2 must be written here") && says(&instrument, "to read 1, write here"));
@@ -132,7 +136,7 @@ fn line(log: &mut String, client: usize, kind: &str, (function, value): (&str, &
 }
 
 #[test]
-fn a_long_history_shows_the_neighbours_of_its_witness_or_an_end_that_works() {
+fn long_history_shows_the_operations_around_the_violation_or_a_valid_tail() {
     for stale in [None, Some(40)] {
         let mut log = String::new();
         for nth in 1..=150 {
@@ -156,7 +160,8 @@ fn a_long_history_shows_the_neighbours_of_its_witness_or_an_end_that_works() {
     }
 }
 
-/// A log in which each of the turns calls a client's next operation, or answers its open one. Some stay open.
+/// Builds a Jepsen history of at most five operations. Each entry of `turns` completes a client's pending
+/// operation or, if there is none, invokes a new one. Some operations may remain pending.
 fn random_log(turns: &[(usize, u8, u8, u8)]) -> String {
     let (mut log, mut open, mut calls) = (String::new(), [const { None::<(&str, String)> }; 3], 0);
     for &(client, kind, one, other) in turns {
@@ -179,7 +184,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 150, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn a_random_history_has_an_order_exactly_if_it_is_linearizable(
+    fn random_history_can_be_ordered_iff_it_is_linearizable(
         turns in vec((0..3_usize, 0..6_u8, 0..3_u8, 1..4_u8), 8..16),
     ) {
         let mut model = opened(&random_log(&turns));

@@ -1,9 +1,9 @@
-//! The instrument `stamps` against timestamps worked out by hand.
+//! Tests the `stamps` instrument against hard-coded Lamport and vector timestamps.
 
 use super::{DESKTOP, asked, shown, solved};
 
 #[test]
-fn the_result_appears_only_with_the_answer() {
+fn timestamp_result_is_hidden_until_the_question_is_answered() {
     for (step, open, answered) in [
         (
             "count",

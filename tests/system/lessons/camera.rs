@@ -1,4 +1,5 @@
-//! The camera, the wires, the cones, the cards and the strip of every step, on the page's own path to the picture.
+//! Checks the space-time diagram of every lesson step: its viewport, cut links, causal cones, node cards and
+//! compact strip form. Uses the same rendering code as the page.
 
 use std::collections::BTreeSet;
 
@@ -20,7 +21,7 @@ fn at_step(lesson: &str, id: &str) -> Model {
     model
 }
 
-/// The instant at which the lanes end.
+/// Returns the simulation time at which the node timelines end in the diagram.
 fn lanes_end(model: &Model, stage: &Stage) -> TrueTime {
     let frame = &stage.picture.frame;
     let end = if frame.axis == Axis::TrueTime { frame.window.to as u64 } else { u64::MAX };
@@ -56,7 +57,7 @@ pub fn at_an_answer_the_run_reaches_the_cards(sight: &Sight<'_>) -> Vec<String> 
 }
 
 #[test]
-fn the_scale_holds_still_from_the_question_to_the_answer() {
+fn time_scale_is_constant_while_the_answer_plays() {
     let mut model = at_step("answer-first", "cut-link");
     model.update(Msg::Guide(LessonMsg::Calm(false)));
     model.update(Msg::Guide(LessonMsg::Choose(1)));
@@ -72,7 +73,7 @@ fn the_scale_holds_still_from_the_question_to_the_answer() {
 }
 
 #[test]
-fn a_goal_has_room_for_its_drag_and_keeps_its_scale() {
+fn dragged_message_stays_in_view_without_rescaling() {
     let mut model = at_step("answer-first", "by-hand");
     let moment = model.present_moment().expect("a run").clone();
     let Act::Delay(name, by) = moment.solving_actions()[0].act else { panic!("a delay solves it") };
@@ -145,7 +146,7 @@ pub fn a_card_shows_the_instant_at_which_the_lanes_end(sight: &Sight<'_>) -> Vec
     for card in stage.cards.iter().map(|card| &card.view) {
         let own = &cards[card.node.index()];
         let rows = || own.rows.iter().chain(own.second_face.iter().flatten());
-        // The picture adds up a bill from the whole trace, so that must have no later cost.
+        // The diagram sums transport costs over the whole trace, so the trace must have no cost after `end`.
         let is_billed = model.trace().fates().all(|it| it.fault != "transport-cost" || it.at <= end);
         let is_right = |row: &diagram::RowView| match row.label.as_str() {
             "bill" | "CPU time" => is_billed,
@@ -175,7 +176,7 @@ pub fn lanes_keep_their_order_and_none_with_an_event_is_left_out(sight: &Sight<'
 }
 
 #[test]
-fn a_row_that_stays_empty_is_left_out_and_tells_no_answer() {
+fn empty_card_row_is_hidden_so_that_it_does_not_reveal_the_answer() {
     let holding = |model: &Model| {
         let cards = staged(model, SIZES[0].0).cards.into_iter();
         let holding = cards.filter(|card| card.rows().iter().any(|row| row.label == "held back"));
@@ -202,7 +203,7 @@ pub fn a_strip_shows_all_lanes_without_scrolling(sight: &Sight<'_>) -> Vec<Strin
         if picture.lanes.len() != model.lane_count() || picture.frame.content_height > height || !is_bare {
             wrong.push(format!("{} lanes in {width} × {height} px", picture.lanes.len()));
         }
-        // The ring of a selected event is higher than a low strip's margin.
+        // The ring around a selected event is taller than the margin of a short strip, so it may be clipped.
         let is_ring = |what: &String| what.starts_with("event") && view.selected_event().is_some();
         let is_cut_off = |what: &String| what.ends_with("is outside") && !is_ring(what);
         wrong.extend(

@@ -1,7 +1,8 @@
-//! The laws that every lesson keeps, and the test that walks the course with them. A new law is a function and a line here.
+//! The list of *laws* (checks that every lesson must pass), and the test that runs them on the whole course.
+//! To add a law, write a function and register it in `laws`.
 //!
-//! `LIGHTCONE_LESSONS=thruster,ghost` walks only those lessons, and `LIGHTCONE_LAWS=camera` calls only the laws with that
-//! in their names.
+//! `LIGHTCONE_LESSONS=thruster,ghost` checks only those lessons. `LIGHTCONE_LAWS=camera` runs only the laws
+//! whose names contain `camera`.
 
 use lightcone::scenes::lesson::syllabus;
 
@@ -14,13 +15,15 @@ use super::{
 };
 use crate::source::{code_of, files};
 
-/// The laws that make moves, each of which enters steps once more. Lower it when one goes, and never raise it.
+/// Maximum number of lesson checks that modify the model, each of which has to enter the steps again. Lower
+/// this limit when such a check is removed, and never raise it.
 const MAX_MOVING_LAWS: usize = 9;
 
-/// The places in `tests/system` that list the course, whatever they do with it. Lower it likewise.
+/// Maximum number of lines in `tests/system` that list the course's lessons, for any purpose. Lower this
+/// limit when such a line is removed, and never raise it.
 const MAX_COURSE_LOOPS: usize = 31;
 
-/// A line for each law.
+/// Returns all the checks that a lesson must pass. Keep each check on one line.
 #[rustfmt::skip]
 fn laws() -> Vec<Law> {
     vec![
@@ -109,9 +112,10 @@ fn every_lesson_keeps_every_law() {
     report(&failed);
 }
 
-/// The ending has only questions: no introduction, goal or card.
+/// The module's final quiz consists only of questions, so the checks for an introduction, goals and a summary
+/// card are skipped.
 #[test]
-fn the_modules_ending_keeps_the_laws_of_steps() {
+fn final_quiz_passes_the_checks_for_lesson_steps() {
     let of_lessons =
         ["a_lesson_opens_with_beats", "every_lesson_ends_on_its_card", "every_lesson_has_its_goals"];
     let mut laws = laws();
@@ -119,9 +123,10 @@ fn the_modules_ending_keeps_the_laws_of_steps() {
     report(&walk(vec![&syllabus::ENDING], &laws).breaches());
 }
 
-/// A puzzle has no run for the other laws to look at.
+/// Runs only the checks that apply to puzzles. The other lesson checks inspect a run, which a puzzle does not
+/// have.
 #[test]
-fn every_puzzle_keeps_the_laws_of_puzzles() {
+fn every_puzzle_passes_the_puzzle_checks() {
     let laws = [
         Law::of_lesson(puzzles::the_syllabus_has_the_title_steps_and_minutes),
         Law::of_step(grammar::a_waiting_message_wears_the_badge_of_its_tap),
@@ -133,7 +138,7 @@ fn every_puzzle_keeps_the_laws_of_puzzles() {
 }
 
 #[test]
-fn each_breach_names_its_law_lesson_and_step_and_a_panic_hides_no_other() {
+fn violations_name_their_check_and_step_even_if_another_check_panics() {
     fn panics(visit: &mut Visit<'_>) {
         assert!(visit.answered().guide().step_id() != "silence", "broken");
     }
@@ -167,7 +172,7 @@ fn each_breach_names_its_law_lesson_and_step_and_a_panic_hides_no_other() {
 }
 
 #[test]
-fn the_course_gains_no_walks() {
+fn number_of_test_passes_over_the_course_stays_within_limits() {
     let moving = laws().iter().filter(|law| law.makes_moves()).count();
     assert!(
         moving <= MAX_MOVING_LAWS,
@@ -186,13 +191,14 @@ fn the_course_gains_no_walks() {
 }
 
 #[test]
-fn only_calls_that_list_the_course_are_counted() {
+fn course_loops_counts_only_calls_that_list_lessons() {
     let source = "fn lessons() {}\n// syllabus::topics()\nfor topic in syllabus::topics() {}\n\
                   lessons().map(play);\nprogress.lessons();\nsuper::staged_lessons();";
     assert_eq!(course_loops(source), [3, 4, 6]);
 }
 
-/// The numbers of the lines that call a function which lists the course.
+/// Returns the 1-based numbers of the lines in `source` that call a function which lists the course's
+/// lessons.
 fn course_loops(source: &str) -> Vec<usize> {
     const LISTS: [&str; 6] =
         ["topics()", "chosen_topics()", "core_path()", "path_lessons()", "lessons()", "staged_lessons()"];

@@ -1,4 +1,5 @@
-//! The geometric check finds what is broken on purpose, and its list only shrinks.
+//! Tests that the layout checker detects deliberately introduced flaws, and that the list of known flaws only
+//! shrinks.
 
 use std::collections::BTreeSet;
 
@@ -13,8 +14,8 @@ use crate::players::flaws::{Flaw, Found, Rules, flaws, hard_to_hit, through_even
 use crate::players::known_flaws::{counted, differences, listed};
 use crate::players::pictures::is_of_path;
 
-/// The lessons' lines in `tests/golden/flaws.txt`, and the sum of the screens' counts. Lower them when the list shrinks, and
-/// never raise them.
+/// Maximum number of known lesson flaws in `tests/golden/flaws.txt`. `MAX_OF_SCREENS` limits the total for
+/// the other screens. Lower both limits when the list shrinks, and never raise them.
 const MAX_LISTED: usize = 34;
 const MAX_OF_SCREENS: usize = 108;
 
@@ -25,7 +26,7 @@ fn kinds(drawing: &Drawing) -> Vec<Flaw> {
 }
 
 #[test]
-fn a_text_an_opaque_area_or_a_visible_line_on_a_text_is_found() {
+fn checker_detects_covered_clipped_and_struck_through_text() {
     let word = |x| {
         let (text, anchor) = ("word".to_owned(), Anchor::Start);
         (Shape::Text { at: Point::new(x, 20.0), text, anchor, font: Font::Bold }, INK)
@@ -52,7 +53,7 @@ fn a_text_an_opaque_area_or_a_visible_line_on_a_text_is_found() {
 }
 
 #[test]
-fn a_chip_that_is_moved_or_removed_is_found() {
+fn checker_detects_a_misplaced_or_missing_message_label() {
     let figure = notation::read("lanes a, b\na -> b: ping\nb -> a: pong").expect("a figure");
     let (mut index, view) = (Index::new(), View::new(900.0, 400.0));
     index.follow(&figure.trace, view.axis);
@@ -79,7 +80,7 @@ fn a_chip_that_is_moved_or_removed_is_found() {
 }
 
 #[test]
-fn a_cut_crosses_an_arrow_that_it_would_run_along_at_a_right_angle() {
+fn cut_line_bends_to_cross_a_nearly_parallel_arrow_at_a_right_angle() {
     let figure = notation::read("lanes a, b\na -> b").expect("a figure");
     let (mut index, view) = (Index::new(), View::new(900.0, 400.0));
     index.follow(&figure.trace, view.axis);
@@ -98,7 +99,7 @@ fn a_cut_crosses_an_arrow_that_it_would_run_along_at_a_right_angle() {
 }
 
 #[test]
-fn each_stricter_rule_finds_its_flaw() {
+fn each_optional_layout_rule_detects_its_flaw() {
     let boxed = |class, x, y| {
         let shape = Shape::Rect { at: Point::new(x, y), width: 20.0, height: 10.0, round: 0.0 };
         Figure::new(class, "", Tone::Ink).with(shape, INK)
@@ -150,7 +151,7 @@ fn each_stricter_rule_finds_its_flaw() {
 }
 
 #[test]
-fn a_new_flaw_fails_and_rewriting_only_removes() {
+fn new_flaws_are_reported_and_never_added_to_the_known_list() {
     let lines = |all: &[&str]| Vec::from_iter(all.iter().map(|it| (*it).to_owned()));
     let found = BTreeSet::from_iter(lines(&["a/kept", "a/new"]));
     let mut listed = lines(&["a/kept", "a/gone", "b/other"]);
@@ -164,7 +165,7 @@ fn a_new_flaw_fails_and_rewriting_only_removes() {
 }
 
 #[test]
-fn the_list_of_flaws_does_not_grow_and_has_none_of_the_path() {
+fn known_flaws_stay_within_limits_and_off_the_learning_path() {
     let (of_screens, listed): (Vec<_>, Vec<_>) = listed().into_iter().partition(|line| line.starts_with('#'));
     let count: usize = of_screens.iter().map(|line| counted(line).1).sum();
     assert!(count <= MAX_OF_SCREENS, "{count} flaws of {MAX_OF_SCREENS}: mend the picture instead");

@@ -1,4 +1,5 @@
-//! What holds for the pictures of two runs side by side, on random runs that part at a random message.
+//! Property tests of side-by-side diagrams, on pairs of random runs that diverge when one of them drops a
+//! message.
 
 use lightcone::analysis::{Causality, Comparison, Standing};
 use lightcone::base::EventId;
@@ -8,10 +9,12 @@ use lightcone::sim::{Act, Recording, Trace};
 
 use super::runs;
 
-/// A half, how its events stand to the other run, and what those say that happened in it alone.
+/// One side of a comparison of two runs: its diagram, a function that compares an event with the other run,
+/// and the text that describes events unique to this run.
 type Side<'a> = (&'a Half, &'a dyn Fn(EventId) -> Standing, &'a str);
 
-/// A run, and the same with a message dropped after so many turns.
+/// Returns two runs with the same seed. After `turns` turns, the second run drops a message if one is in
+/// flight.
 fn pair(nodes: u16, seed: u64, turns: usize) -> [Recording; 2] {
     [false, true].map(|is_dropped| {
         let mut recording = Recording::new(runs::gossip(nodes, 1, seed).setup().clone());
@@ -29,7 +32,8 @@ fn each(check: impl FnMut([&Trace; 2], &Comparison, &[Half; 2])) {
     each_turned(false, check);
 }
 
-/// The same with an axis that runs down.
+/// Calls `check` with the side-by-side diagrams of several pairs of runs. Time runs downwards if
+/// `is_vertical` is true.
 fn each_turned(is_vertical: bool, mut check: impl FnMut([&Trace; 2], &Comparison, &[Half; 2])) {
     for seed in 1..8 {
         for (axis, width) in [(Axis::Causal, 900.0), (Axis::TrueTime, 700.0), (Axis::Causal, 260.0)] {
@@ -54,7 +58,7 @@ fn each_turned(is_vertical: bool, mut check: impl FnMut([&Trace; 2], &Comparison
 }
 
 #[test]
-fn both_pictures_have_one_axis_and_one_margin() {
+fn compared_diagrams_share_their_time_window_and_margins() {
     each(|_, _, [here, there]| {
         let (here, there) = (here.picture.frame, there.picture.frame);
         assert_eq!((here.window, here.left, here.right), (there.window, there.left, there.right));
@@ -62,7 +66,7 @@ fn both_pictures_have_one_axis_and_one_margin() {
 }
 
 #[test]
-fn what_is_the_same_stands_at_the_same_place_along_causes() {
+fn common_events_have_the_same_position_on_the_causal_axis() {
     let mut held = 0;
     each(|_, comparison, [here, there]| {
         if here.picture.frame.axis != Axis::Causal {
@@ -79,7 +83,7 @@ fn what_is_the_same_stands_at_the_same_place_along_causes() {
 }
 
 #[test]
-fn what_happened_in_one_alone_is_framed_and_says_so_and_nothing_else() {
+fn only_events_unique_to_one_run_are_framed_and_described_as_unique() {
     let mut framed = 0;
     each(|_, comparison, [here, there]| {
         let left = |event: EventId| comparison.left(event);
@@ -102,7 +106,7 @@ fn what_happened_in_one_alone_is_framed_and_says_so_and_nothing_else() {
     assert!(framed > 20, "{framed}");
 }
 
-/// The texts of a picture and where they begin, at what height, and how wide they are.
+/// Returns each text in a diagram as (text, left end of its baseline, width).
 fn texts(half: &Half) -> Vec<(String, Point, f64)> {
     let drawing = half.draw();
     let figures = drawing.layers.iter().flatten();
@@ -122,7 +126,7 @@ fn texts(half: &Half) -> Vec<(String, Point, f64)> {
 }
 
 #[test]
-fn what_is_written_at_a_frame_stands_beside_it_and_covers_no_other_text_where_the_axis_runs_down() {
+fn difference_labels_adjoin_their_frames_without_overlap_in_vertical_diagrams() {
     let mut written = 0;
     each_turned(true, |_, _, both| {
         for half in both {
@@ -156,7 +160,7 @@ fn what_is_written_at_a_frame_stands_beside_it_and_covers_no_other_text_where_th
 }
 
 #[test]
-fn where_runs_go_apart_is_said_before_the_first_lane_and_not_over_a_mark_of_the_axis() {
+fn divergence_label_is_left_of_the_lanes_and_clear_of_axis_ticks() {
     let mut said = 0;
     each_turned(true, |_, _, both| {
         for half in both {
@@ -179,7 +183,7 @@ fn where_runs_go_apart_is_said_before_the_first_lane_and_not_over_a_mark_of_the_
 }
 
 #[test]
-fn names_of_lanes_share_a_row_where_they_have_room_and_never_cover_one_another() {
+fn lane_names_never_overlap_and_share_a_row_if_they_fit() {
     let (mut one, mut several) = (0, 0);
     each_turned(true, |_, _, both| {
         for half in both {
@@ -203,7 +207,7 @@ fn names_of_lanes_share_a_row_where_they_have_room_and_never_cover_one_another()
 }
 
 #[test]
-fn an_index_that_is_grown_in_slices_makes_the_same_picture() {
+fn incrementally_built_index_produces_the_same_diagram() {
     for seed in 1..4 {
         let [run, _] = pair(4, seed, 12);
         let trace = run.engine().trace();

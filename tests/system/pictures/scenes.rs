@@ -1,4 +1,4 @@
-//! What holds for the pictures of every scene: an axis of time is true, at every distance.
+//! Property tests of every scene's diagram, chiefly that the time axis is accurate at every zoom level.
 
 use lightcone::analysis::Causality;
 use lightcone::analysis::history::Level;
@@ -10,11 +10,12 @@ use lightcone::diagram::{
 use lightcone::scenes::{self, RunSpec};
 use lightcone::sim::{Act, Note, NoteKind, Trace};
 
-/// How wide the mark of an event is, in pixels; that of several is as wide as it is drawn.
+/// Width of a single event's mark, in pixels. For a mark that merges several events, the tests use its drawn
+/// width.
 const MARK: f64 = 11.0;
 
-/// Calls `check` with pictures of every scene along true time and by the wall clocks, from the whole run to a stretch of some
-/// milliseconds.
+/// Calls `check` with diagrams of every scene on the true-time and wall-clock axes, at zoom levels from the
+/// whole run down to a few milliseconds.
 fn each(mut check: impl FnMut(&str, &Trace, &Index, &Picture)) {
     for scene in scenes::ALL {
         let mut engine = RunSpec::of(scene).start();
@@ -43,7 +44,7 @@ fn each(mut check: impl FnMut(&str, &Trace, &Index, &Picture)) {
 }
 
 #[test]
-fn no_mark_stands_farther_from_its_time_than_its_own_width() {
+fn events_are_drawn_within_one_mark_width_of_their_time() {
     let (mut alone, mut piled) = (0, 0);
     each(|scene, trace, index, picture| {
         let place = |event: EventId| picture.frame.x(index.place(trace, event));
@@ -58,7 +59,7 @@ fn no_mark_stands_farther_from_its_time_than_its_own_width() {
             }
             piled += 1;
         }
-        // An arrow that is whole tells how long its message took.
+        // An unclipped arrow must accurately show how long its message took.
         let whole = picture.arrows.iter().filter(|arrow| arrow.kind == ArrowKind::Arrived && arrow.has_tip);
         for arrow in
             whole.filter(|arrow| picture.frame.left < arrow.from.x && arrow.from.x < picture.frame.right)
@@ -73,7 +74,7 @@ fn no_mark_stands_farther_from_its_time_than_its_own_width() {
 }
 
 #[test]
-fn marks_of_one_lane_do_not_cover_one_another() {
+fn event_marks_on_the_same_lane_do_not_overlap() {
     each(|scene, trace, _, picture| {
         let mut dots: Vec<_> = picture.dots.iter().map(|dot| (trace.node(dot.event), dot)).collect();
         dots.sort_by(|(a, one), (b, other)| a.cmp(b).then(one.at.x.total_cmp(&other.at.x)));
@@ -83,7 +84,7 @@ fn marks_of_one_lane_do_not_cover_one_another() {
                 .iter()
                 .take_while(|(other, next)| other == node && next.at.x - dot.at.x < least);
             for (_, next) in near {
-                // The events of one turn are one mark.
+                // Events of the same turn share one mark, so they may coincide.
                 let distance = dot.at.distance(next.at);
                 assert!(distance < 1.0 || distance >= least, "{scene}: {dot:?} and {next:?}");
             }
@@ -92,7 +93,7 @@ fn marks_of_one_lane_do_not_cover_one_another() {
 }
 
 #[test]
-fn zoom_separates_what_is_not_of_one_instant() {
+fn zooming_in_separates_merged_events_with_different_times() {
     let mut parted = 0;
     each(|scene, trace, index, picture| {
         for pile in picture.blocks.iter().filter(|block| block.form == BlockForm::Pile) {
@@ -119,8 +120,8 @@ fn zoom_separates_what_is_not_of_one_instant() {
 }
 
 #[test]
-fn a_stamp_stands_nearest_to_its_own_event() {
-    // Alice hears of Bob's letter and answers it in one moment: their marks touch.
+fn timestamp_label_is_nearest_to_its_own_event() {
+    // Alice receives Bob's letter and replies at the same instant, so the two marks touch.
     let scene = scenes::find("crossed-letters").expect("a scene");
     let mut engine = RunSpec::of(scene).start();
     while engine.step().is_ok() {}
@@ -148,7 +149,7 @@ fn a_stamp_stands_nearest_to_its_own_event() {
 }
 
 #[test]
-fn where_time_runs_down_the_words_of_a_state_stand_at_its_own_lane() {
+fn state_label_is_nearest_to_its_own_lane_in_vertical_diagrams() {
     let mut seen = 0;
     for scene in scenes::ALL {
         let mut engine = RunSpec::of(scene).start();
@@ -162,7 +163,7 @@ fn where_time_runs_down_the_words_of_a_state_stand_at_its_own_lane() {
         for band in states() {
             let says = |band: &Band| band.name.split_once(": ").map(|(_, says)| says.to_owned());
             let Some(own) = says(band) else { continue };
-            // Of several that say the same nobody can tell whose words these are.
+            // Skip states with identical text, since their labels cannot be told apart.
             let mut labels = picture.labels.iter().filter(|label| label.text == own);
             let (Some(label), None) = (labels.next(), labels.next()) else { continue };
             if states().filter(|other| says(other).as_ref() == Some(&own)).count() > 1 {
@@ -181,7 +182,7 @@ fn where_time_runs_down_the_words_of_a_state_stand_at_its_own_lane() {
 }
 
 #[test]
-fn the_numbers_at_operations_are_an_order_that_keeps_a_weaker_promise() {
+fn operations_are_numbered_in_an_order_that_satisfies_the_consistency_level() {
     let spec = RunSpec::of(scenes::find("two-questions").expect("a scene"));
     let spec = spec.with_dials(&[("two-questions.line", "holds")]).expect("a dial of the scene");
     let mut engine = spec.start();
@@ -219,7 +220,7 @@ fn the_numbers_at_operations_are_an_order_that_keeps_a_weaker_promise() {
 }
 
 #[test]
-fn an_open_outage_lasts_to_the_present_that_is_shown() {
+fn ongoing_outage_extends_to_the_displayed_time() {
     let mut engine = RunSpec::of(scenes::OPENING).start();
     engine.act(&Act::Crash(NodeId(0))).expect("the node is up");
     let mut view = View::new(900.0, 500.0);

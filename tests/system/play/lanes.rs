@@ -1,5 +1,5 @@
-//! An order's diagram: every message is there with its label, and its cones agree with the run's causality. The strip
-//! folds tries and shortens waits until it can be read.
+//! Tests the diagram of a shop order: every message is drawn and labelled, and the causal cones match the
+//! run. The compact version, called the strip, collapses retries and shortens waits until it is legible.
 
 use lightcone::analysis::Causality;
 use lightcone::app::play::{PlayMsg, Playground};
@@ -18,7 +18,8 @@ pub const DESK: Viewport = Viewport { size: (830.0, 480.0), is_vertical: false, 
 pub const STRIP: Viewport = Viewport { size: (830.0, 170.0), is_vertical: false, can_scroll: false };
 pub const PHONE: Viewport = Viewport { size: (374.0, 420.0), is_vertical: true, can_scroll: true };
 
-/// Each fault alone, with its tempting defence and with those that help; and everything on.
+/// Returns the switch combinations to test: each fault alone, with a tempting but inadequate defence, and
+/// with the defences that help. The last combination enables every fault and defence.
 pub fn cases() -> Vec<Vec<Flip>> {
     use Defence::{Backoff, Batch, Compress, Key, Lookup, Negotiate, Retry, Sign};
     let defences: [[&[Defence]; 3]; 8] = [
@@ -39,7 +40,8 @@ pub fn cases() -> Vec<Vec<Flip>> {
     singles.chain([case(0..8, &Defence::ALL)]).collect()
 }
 
-/// Shows the strip of each order of a seeded run, as it stands at that order's last event.
+/// Calls `check` with the compact diagram of each settled order in a seeded run, as of that order's last
+/// event.
 fn for_each_strip(seed: u64, flips: &[Flip], mut check: impl FnMut(&Playground, &Exchange)) {
     let mut switches = Switches::default();
     flips.iter().for_each(|&flip| switches.apply(flip));
@@ -56,7 +58,7 @@ fn for_each_strip(seed: u64, flips: &[Flip], mut check: impl FnMut(&Playground, 
 }
 
 #[test]
-fn the_strip_can_be_read_whatever_is_on() {
+fn compact_diagram_is_legible_with_each_fault_and_defence() {
     let mut survey = Survey::new("#play strip", 19);
     for flips in cases() {
         let (mut labels, mut missing) = (0, 0);
@@ -92,7 +94,7 @@ fn the_strip_can_be_read_whatever_is_on() {
 }
 
 #[test]
-fn the_strip_accounts_for_every_try_and_marks_the_waits_that_it_shortens() {
+fn compact_diagram_counts_every_attempt_and_marks_shortened_waits() {
     let mut folded = 0;
     for flips in [&[LOSS, RETRY][..], &[Flip::Fault(7, true), RETRY]] {
         for_each_strip(1, flips, |play, exchange| {
@@ -116,7 +118,7 @@ fn the_strip_accounts_for_every_try_and_marks_the_waits_that_it_shortens() {
     assert!(folded > 50, "{folded}");
 }
 
-/// Opens each settled order of a run with these flips.
+/// Runs the shop with the given switch changes, then opens each settled order and calls `check`.
 fn for_each_order(flips: &[Flip], mut check: impl FnMut(&Playground)) {
     let mut play = flipped(flips);
     play.update(PlayMsg::Tick(Duration::secs(70)));
@@ -130,7 +132,7 @@ fn for_each_order(flips: &[Flip], mut check: impl FnMut(&Playground)) {
 }
 
 #[test]
-fn every_message_loss_and_note_has_a_label_that_covers_no_other() {
+fn every_message_loss_and_note_has_a_non_overlapping_label() {
     let mut survey = Survey::new("#play order", 7);
     let faults: Vec<Flip> = (0..8).map(|fault| Flip::Fault(fault, true)).collect();
     let defences = Defence::ALL.map(|defence| Flip::Defence(defence, true));
@@ -155,7 +157,7 @@ fn every_message_loss_and_note_has_a_label_that_covers_no_other() {
 }
 
 #[test]
-fn no_chip_in_the_strip_stands_on_a_neighbouring_arrow() {
+fn compact_diagram_labels_do_not_cover_neighbouring_arrows() {
     let mut play = flipped(&[]);
     let axis = play.lanes().unwrap().axis;
     play.update(PlayMsg::Open(3));
@@ -179,7 +181,7 @@ fn no_chip_in_the_strip_stands_on_a_neighbouring_arrow() {
 }
 
 #[test]
-fn an_open_order_that_is_given_up_needs_no_scrolling_on_a_desk() {
+fn diagram_of_an_abandoned_order_fits_a_desktop_without_scrolling() {
     let mut given_up = 0;
     for_each_order(&[Flip::Fault(0, true)], |play| {
         given_up += usize::from(play.open_order().unwrap().took.is_none());
@@ -203,7 +205,8 @@ fn orders_share_one_time_scale_wherever_seconds_are_marked() {
                 if !viewport.can_scroll && !drawing.layers.iter().flatten().any(is_second) {
                     continue;
                 }
-                // Ann's first and last event.
+                // The first and last dots are both on Ann's lane, so their distance represents the order's
+                // duration.
                 scales.push(dots[0].1.distance(dots[dots.len() - 1].1) / took.0 as f64);
             }
         });
@@ -216,7 +219,7 @@ fn orders_share_one_time_scale_wherever_seconds_are_marked() {
 }
 
 #[test]
-fn cones_hold_only_true_causes_and_all_of_them_for_an_order_that_ran_alone() {
+fn causal_cones_are_always_sound_and_are_complete_for_isolated_orders() {
     let mut concurrent = 0;
     for_each_order(&[LATENCY, Flip::Fault(3, true), RETRY], |play| {
         let (exchange, causality) = (play.lanes().unwrap(), Causality::of(play.round().engine().trace()));

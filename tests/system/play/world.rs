@@ -1,4 +1,5 @@
-//! The picture of the shop in a crowd: its texts are whole, and a queue is a row with a count.
+//! Tests the shop's world view under heavy traffic: no text is covered, and a queue is drawn as a row with a
+//! count.
 
 use std::collections::BTreeSet;
 
@@ -13,18 +14,19 @@ use super::{FRAME, LATENCY, LOSS, RETRY, WORLD, flipped};
 use crate::players::flaws::{Flaw, Rules, Survey, box_of, figures, flaws, words};
 
 const NARROW: Flip = Flip::Fault(2, true);
-/// The picture in a window of 390 × 664.
+/// Width and height of the picture, in pixels, in a 390 × 664 browser window.
 const LOW: (f64, f64) = (374.0, 98.0);
 const SIZES: [((f64, f64), &str); 4] =
     [(WORLD, "wide"), (LOW, "low phone"), ((374.0, 150.0), "phone"), ((374.0, 260.0), "tall phone")];
 
-/// A message whose words would be covered is a dot.
+/// Returns whether `figure` is a message. A message is drawn as a labelled chip, or as a dot if its text
+/// would be covered.
 fn is_message(figure: &Figure) -> bool {
     matches!(figure.class, "chip" | "dot")
 }
 
 #[test]
-fn no_text_is_covered_in_any_frame_of_a_crowd() {
+fn no_text_is_covered_in_any_frame_under_heavy_traffic() {
     for (flips, size) in [
         (&[LATENCY, RETRY][..], SIZES[2].0),
         (&[LOSS, NARROW, RETRY], SIZES[2].0),
@@ -47,7 +49,7 @@ fn no_text_is_covered_in_any_frame_of_a_crowd() {
 }
 
 #[test]
-fn the_picture_has_no_flaw_whatever_is_on() {
+fn world_view_has_no_layout_flaws_with_any_fault_or_defence() {
     let mut survey = Survey::new("#play", 1);
     let all = Vec::from_iter((0..8).map(|fault| Flip::Fault(fault, true)).chain([RETRY]));
     let crowds = [vec![LOSS, LATENCY, NARROW, RETRY, Flip::Defence(Defence::Key, true)], all];
@@ -64,14 +66,14 @@ fn the_picture_has_no_flaw_whatever_is_on() {
 }
 
 #[test]
-fn a_queue_is_a_row_whose_count_has_all_that_are_not_drawn() {
+fn queue_is_drawn_as_a_row_with_a_count_of_omitted_messages() {
     let (mut play, mut longest) = (flipped(&[LOSS, NARROW, RETRY]), 0);
     for _ in 0..100 {
         play.update(PlayMsg::Tick(Duration::millis(300)));
         let (engine, now) = (play.round().engine(), play.round().now());
         let held = engine.in_flight().into_iter().filter(|packet| packet.held_by.is_some());
         let queue = BTreeSet::from_iter(held.map(|packet| packet.message));
-        // One that has just been sent still slides to its place.
+        // A message that has just been sent is still sliding to its position in the queue.
         let sent = |message| engine.trace().at(engine.trace().sent(message).expect("it was sent"));
         let is_still = queue.iter().all(|message| sent(*message) + Duration::millis(300) <= now);
         for (size, name) in SIZES {

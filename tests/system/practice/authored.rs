@@ -1,22 +1,24 @@
-//! Problems on an author's figure: their keys, what the linter says of them, and the remark on total order.
+//! Tests practice problems based on an author's figure: their answer keys, the linter's diagnostics, and the
+//! explanatory note on total order.
 
 use lightcone::analysis::practice::{Answer, Kind, Problem, Size};
 use lightcone::app::lesson_file;
 use lightcone::diagram::Tone;
 use lightcone_app::practice::{Attempt, Feedback, authored};
 
-/// Sam receives the reply before the call.
+/// The source of a figure in which Sam receives a reply before the call that caused it.
 const OVERTAKEN: &str = "lanes Pia, Quin, Sam\nPia -> Quin, Sam as call\nQuin receives call\nQuin -> Sam as reply\n\
                          Sam receives reply\nSam receives call\n";
 
-/// The report on a lesson whose figure begins on line 6.
+/// Lints a lesson with one problem of the given `kind` on `figure`, and returns the report. The figure starts
+/// on line 6 of the lesson.
 fn lint(kind: &str, figure: &str) -> String {
     let text =
         format!("# T\n\n## A {{#a}}\n\n```figure\n{}\n```\n\n```problem\nkind: {kind}\n```\n", figure.trim());
     lesson_file::lint("t.md", &text).to_string()
 }
 
-/// The problem on the figure of a built-in lesson's step.
+/// Creates a practice problem from the figure in a step of a built-in lesson.
 fn of_step(lesson: &str, step: &str, kind: Kind, ask: &str) -> Problem {
     let text = std::fs::read_to_string(crate::course::lesson_path(lesson)).expect("the lesson");
     let (_, rest) = text.split_once(&format!("{{#{step}}}")).expect("the step");
@@ -25,8 +27,8 @@ fn of_step(lesson: &str, step: &str, kind: Kind, ask: &str) -> Problem {
 }
 
 #[test]
-fn only_lamports_rule_passes_the_lessons_problem() {
-    // From what a receiver had, and what its message brings.
+fn timestamp_problem_accepts_only_the_correct_lamport_rule() {
+    // Computes a receive event's timestamp from the receiver's counter and the message's timestamp.
     type Rule = fn(u32, u32) -> u32;
     let rules: [(&str, Rule); 5] = [
         ("the higher + 1", |had, brings| had.max(brings) + 1),
@@ -52,7 +54,7 @@ fn only_lamports_rule_passes_the_lessons_problem() {
 }
 
 #[test]
-fn rings_on_a_missed_events_cone_have_that_cones_colour() {
+fn feedback_rings_use_the_colour_of_the_relevant_causal_cone() {
     let problem = of_step("crossed-letters", "find-concurrent", Kind::Relation, "concurrent g");
     let event = |name: &str| problem.run.events.iter().position(|it| it.name == name).expect("an event");
     for (chosen, ringed, tone, word) in [("f", "c", Tone::Future, "Amber"), ("b", "e", Tone::Past, "Blue")] {
@@ -65,7 +67,7 @@ fn rings_on_a_missed_events_cone_have_that_cones_colour() {
 }
 
 #[test]
-fn the_key_on_the_order_of_delivery_follows_delivers() {
+fn delivery_order_answer_key_respects_explicit_deliver_events() {
     let in_order = "P -> Q as one\nP -> Q as two\nQ receives one\nQ receives two\n";
     for (figure, deliveries, wanted) in [
         (OVERTAKEN, "", [true, false, true]),
@@ -85,7 +87,7 @@ fn the_key_on_the_order_of_delivery_follows_delivers() {
 }
 
 #[test]
-fn the_linter_names_what_a_problem_refuses_or_leaves_out_as_it_is_written() {
+fn linter_quotes_figure_elements_that_a_problem_rejects_or_omits() {
     let overtaking = "P -> Q as first: marker\nQ -> P: note\nP -> Q: coins\nQ receives first\nQ -> P: marker";
     let twice = format!("{OVERTAKEN}Sam delivers call\nSam delivers call");
     for (kind, figure, wanted) in [
@@ -118,7 +120,7 @@ fn the_linter_names_what_a_problem_refuses_or_leaves_out_as_it_is_written() {
 }
 
 #[test]
-fn total_order_without_causal_order_comes_with_the_reason() {
+fn feedback_explains_total_order_without_causal_order() {
     let has_remark = |attempt: &Attempt| attempt.caption().contains("its sender too");
     let mut remarks = 0;
     for seed in 1..=12 {
@@ -141,7 +143,7 @@ fn total_order_without_causal_order_comes_with_the_reason() {
 }
 
 #[test]
-fn a_right_drawing_colours_the_events_that_show_its_property() {
+fn correct_drawing_highlights_the_events_that_show_the_required_property() {
     for seed in 1..=10 {
         let mut attempt = Attempt::new(Problem::generate(Kind::Construct, Size::Medium, seed));
         let coloured =

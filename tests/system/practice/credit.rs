@@ -1,4 +1,4 @@
-//! Partial credit for the usual mistakes, against counts that are worked out by hand.
+//! Tests partial credit for common mistakes, against independently derived counts.
 
 use lightcone::analysis::practice::{Answer, Kind, Problem};
 use lightcone_app::practice::authored;
@@ -6,10 +6,11 @@ use lightcone_app::practice::credit::Credit;
 
 use super::addresses;
 
-/// One chain, a to f.
+/// The source of a figure whose events `a` to `f` form a single causal chain.
 const CHAIN: &str = "lanes P, Q, R\nP [a]\nP [b] -> Q [c]\nQ [d] -> R [e]\nR [f]";
 
-/// The earned parts, all parts, and the follow-on errors. Letters in the answer name events.
+/// Grades `answer` and returns `[parts earned, total parts, follow-on errors]`. Letters in `answer` are event
+/// names.
 fn credit(problem: &Problem, answer: &str) -> [usize; 3] {
     let events = problem.run.events.iter().enumerate();
     let text = events.fold(answer.to_owned(), |text, (nth, it)| text.replace(&it.name, &nth.to_string()));
@@ -18,7 +19,7 @@ fn credit(problem: &Problem, answer: &str) -> [usize; 3] {
 }
 
 #[test]
-fn an_error_that_follows_from_another_counts_once() {
+fn follow_on_errors_are_not_penalised_again() {
     let (logs, in_order) = ("S1: 5 6 7\nS2: 5 8\nS3: 5 8", "P [a] -> Q [c]\nP [b] -> Q [d]");
     let history = "A: W(x)1 from 0 to 3\nB: W(x)2 from 4 to 7, R(x)2 from 8 to 9";
     let held = "P [a] -> Q as m1\nP [b] -> Q as m2\nP [c] -> Q as m3\nP [d] -> Q as m4\n\
@@ -53,7 +54,7 @@ fn an_error_that_follows_from_another_counts_once() {
 }
 
 #[test]
-fn a_blank_earns_nothing_and_only_a_right_answer_earns_all() {
+fn blank_answer_earns_nothing_and_only_a_correct_one_earns_full_credit() {
     for address in addresses(3) {
         let problem = address.problem();
         let share = |answer: &Answer| Credit::of(&problem, answer).hundredths();

@@ -1,4 +1,5 @@
-//! Problems on an author's logs or history, against keys that are worked out by hand or by trying every order.
+//! Tests practice problems based on an author's Raft logs or operation history. The expected answers are
+//! derived independently, by reasoning or by trying every interleaving.
 
 use lightcone::analysis::practice::{Answer, Kind, Problem, Size, Slip, Task};
 use lightcone::app::lesson_file;
@@ -27,14 +28,16 @@ fn verdicts(problem: &Problem) -> [bool; 3] {
 }
 
 #[test]
-fn the_example_has_the_keys_that_are_worked_out_by_hand() {
+fn example_lesson_has_the_expected_answer_keys() {
     assert_eq!(lesson_file::lint("t.md", EXAMPLE).to_string(), "t.md: no problems\n");
-    // S2 and S3 refuse S1, whose last term is lower, and vote for each other. Both have 5 and 8.
+    // S2 and S3 deny their votes to S1, whose last term is lower, but vote for each other. Both have the
+    // entries of terms 5 and 8.
     let logs = example(Kind::RaftLogs, 1);
     assert_eq!(logs.key(), Answer::Logs { can_win: vec![false, true, true], safe: vec![(1, 5), (2, 8)] });
     assert_eq!(slip(&logs, "1.0.0,1.5"), Some(Slip::LongerLog));
     assert_eq!(logs.read_answer("0.1.1.0.0,1.5,2.8"), None);
-    // W(x) < R(y) < W(y) < R(x) < W(x) is a cycle, which needs both reads. No write is a cause in the other process.
+    // W(x) < R(y) < W(y) < R(x) < W(x) is a cycle that needs both reads. Neither write causally precedes an
+    // operation of the other process.
     let history = example(Kind::History, 2);
     for (answer, is_right) in [
         ("0.0.1,2", true),
@@ -51,7 +54,7 @@ fn the_example_has_the_keys_that_are_worked_out_by_hand() {
 }
 
 #[test]
-fn logs_have_the_keys_of_the_raft_paper() {
+fn raft_log_answer_keys_match_the_raft_paper() {
     let figure_7 = "L: 1 1 1 4 4 5 5 6 6 6\na: 1 1 1 4 4 5 5 6 6\nb: 1 1 1 4\nc: 1 1 1 4 4 5 5 6 6 6 6\n\
                     d: 1 1 1 4 4 5 5 6 6 6 7 7\ne: 1 1 1 4 4 4 4\nf: 1 1 1 2 2 2 3 3 3 3 3";
     for (source, key) in [
@@ -68,7 +71,8 @@ fn logs_have_the_keys_of_the_raft_paper() {
     }
 }
 
-/// Whether some interleaving explains every read. An operation is whether it writes, its register and its value.
+/// Returns whether the two processes' operations can be interleaved so that every read returns its register's
+/// current value. Each operation is (is a write, register, value).
 fn interleaves(lanes: [&[(bool, usize, usize)]; 2], memory: [usize; 2]) -> bool {
     lanes.iter().all(|lane| lane.is_empty())
         || (0..2).any(|lane| {
@@ -80,9 +84,9 @@ fn interleaves(lanes: [&[(bool, usize, usize)]; 2], memory: [usize; 2]) -> bool 
 }
 
 #[test]
-fn two_registers_are_sequential_if_an_interleaving_explains_them() {
+fn sequential_consistency_verdict_matches_brute_force_on_two_registers() {
     let mut seen = [0; 2];
-    // Each process writes its own register at one of three places, and makes any two reads.
+    // Each process makes any two reads, and writes its own register before, between or after them.
     for case in 0..48 * 48_usize {
         let lanes = [(0, case % 48), (1, case / 48)].map(|(own, bits)| {
             let mut lane = vec![(false, bits % 2, bits / 2 % 2), (false, bits / 4 % 2, bits / 8 % 2)];
@@ -110,7 +114,7 @@ fn two_registers_are_sequential_if_an_interleaving_explains_them() {
 }
 
 #[test]
-fn histories_have_the_verdicts_of_the_textbooks() {
+fn consistency_verdicts_match_textbook_histories() {
     for (source, wanted) in [
         ("P1: W(x)a\nP2: W(x)b\nP3: R(x)b R(x)a\nP4: R(x)b R(x)a", [false, true, true]),
         ("P1: W(x)a\nP2: W(x)b\nP3: R(x)b R(x)a\nP4: R(x)a R(x)b", [false, false, true]),
@@ -132,7 +136,7 @@ fn histories_have_the_verdicts_of_the_textbooks() {
 }
 
 #[test]
-fn other_spellings_give_the_same_problem() {
+fn alternative_log_and_history_notations_parse_to_the_same_problem() {
     let logs = "Index: 1 2 3\r\nS1 = [5, 6, 7] # longest\r\n\r\n| S2 | 5 | 8 | |\nS3\t5\u{a0}8";
     assert_eq!(given(Kind::RaftLogs, logs), example(Kind::RaftLogs, 1));
     let history = "P1: w(x,1); r(y) -> 0\r\n-----\n| P2 | write(y=1) | R(x)=0 |";
@@ -140,7 +144,7 @@ fn other_spellings_give_the_same_problem() {
 }
 
 #[test]
-fn a_slip_is_refused_with_its_line() {
+fn invalid_log_or_history_is_rejected_with_its_line_number() {
     for (kind, source, line, says) in [
         (Kind::RaftLogs, "", 0, "2 to 7 logs"),
         (Kind::RaftLogs, "Figure 7\nS1: 5\nS2: 5", 1, "not a server"),

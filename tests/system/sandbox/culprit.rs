@@ -1,4 +1,5 @@
-//! Where a failure is marked: at the node that a failed `at_end` is about, or on every lane, and in words once.
+//! Tests where a failed `at_end` check is marked: at the offending node, or otherwise on every lane. The
+//! failure message appears only once.
 
 use lightcone::app::{LessonMsg, Model, Msg, View, figure, screen};
 use lightcone::diagram::Theme;
@@ -6,7 +7,8 @@ use lightcone::scenes::sandbox;
 
 use super::{finish, spec};
 
-/// Four nodes with skewed clocks, of which N2 ends with another value.
+/// Builds a program whose `at_end` function contains `check`. It has four nodes with skewed clocks, and N2
+/// ends with a different value from the others.
 fn text(check: &str) -> String {
     format!(
         "// nodes: 4
@@ -24,7 +26,7 @@ fn text(check: &str) -> String {
 }
 
 #[test]
-fn a_failed_at_end_is_recorded_at_the_node_that_it_is_about_and_keeps_its_hash() {
+fn failed_final_check_blames_the_offending_node_without_changing_the_hash() {
     for (check, culprit) in [
         ("assert!(nodes[2].value == 1);", Some(2)),
         ("assert!(nodes[0].value == 0);", Some(0)),
@@ -45,13 +47,13 @@ fn a_failed_at_end_is_recorded_at_the_node_that_it_is_about_and_keeps_its_hash()
         let engine = finish(&spec(&text(check)));
         let (trace, (event, _)) = (engine.trace(), engine.halt().expect(check));
         assert_eq!((!trace.is_of_all_nodes(event)).then(|| trace.node(event).0), culprit, "{check}");
-        // The hash that the release gives, which records every such failure at the first node.
+        // The hash must match the released version, which records every `at_end` failure at the first node.
         assert_eq!(trace.hash().short(), "b6ef7b76", "{check}");
     }
 }
 
 #[test]
-fn a_failure_is_written_once_and_marked_on_each_lane_that_it_is_about() {
+fn failure_is_labelled_once_and_marked_on_each_affected_lane() {
     for (check, marks) in [("nodes[2].value == 1", 1), ("nodes.len() == 3", 4)] {
         let run = spec(&text(&format!("assert!({check}, \"oops\");")));
         let engine = finish(&run);
@@ -66,7 +68,7 @@ fn a_failure_is_written_once_and_marked_on_each_lane_that_it_is_about() {
 }
 
 #[test]
-fn the_sandbox_blames_no_node_for_a_failure_of_all() {
+fn caption_blames_no_single_node_for_a_global_failure() {
     let mut model = Model::new(&sandbox::SCENE);
     model.update(Msg::Guide(LessonMsg::Show(true)));
     model.run_program(&text("assert!(nodes.len() == 3, \"oops\");"), true);

@@ -1,4 +1,5 @@
-//! Text, floats and the other types of the library in a node and its messages, and a text of the greatest length.
+//! Tests strings, floats and other standard library types in node state and messages, and a program of the
+//! maximum length.
 
 use lightcone::app::{FORMAT, Link, Model, Msg, figure, restore, save};
 use lightcone::base::NodeId;
@@ -11,7 +12,7 @@ use super::{LOCK, finish, spec};
 const DETECTOR: &str = include_str!("detector.txt");
 
 #[test]
-fn the_types_of_the_library_are_stored_sent_and_shown() {
+fn standard_library_types_can_be_stored_sent_and_displayed() {
     assert_eq!(sandbox::check(DETECTOR), Ok(()));
     let engine = finish(&spec(DETECTOR));
     assert!(sandbox::failure(&engine).is_none());
@@ -26,7 +27,7 @@ fn the_types_of_the_library_are_stored_sent_and_shown() {
         (engine.memory(NodeId(0)).expect("it is up"), json!({"secs": 0, "nanos": 250_000_000}));
     assert_eq!((&memory["share"], &memory["period"]), (&json!(1.0 / 3.0), &period));
     assert_eq!(memory["heard"], json!({"n1": 1860, "n2": 1860}));
-    // Its own order is the opposite of the derived one.
+    // The element type's custom ordering is the reverse of the derived one.
     assert_eq!((&memory["ranked"][0]["peer"], &memory["ranked"][1]["peer"]), (&json!(2), &json!(1)));
     let beat = engine.trace().message_ids().next().expect("a message");
     let payload = engine.trace().payload(beat);
@@ -35,7 +36,7 @@ fn the_types_of_the_library_are_stored_sent_and_shown() {
 }
 
 #[test]
-fn a_refusal_names_all_that_the_text_lacks() {
+fn compile_error_lists_every_unsupported_method() {
     let lacking: String =
         (0..12).map(|nth| format!("fn _f{nth}(a: u64) {{ a.unheard_of_{nth}(); }}\n")).collect();
     let mistake = sandbox::check(&format!("{lacking}{LOCK}")).expect_err("it is refused");
@@ -43,8 +44,8 @@ fn a_refusal_names_all_that_the_text_lacks() {
 }
 
 #[test]
-fn a_link_and_a_session_hold_a_text_of_the_greatest_length() {
-    // Letters that hardly compress.
+fn maximum_length_program_survives_a_link_and_a_saved_session() {
+    // Pseudo-random characters, which barely compress.
     let noise = std::iter::successors(Some(1_u64), |it| {
         Some(it.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1))
     });

@@ -1,4 +1,4 @@
-//! The picture of a story: its labels, and the rows of its cards.
+//! Tests the diagram that accompanies a failing run's story: its labels and the rows of its node cards.
 
 use lightcone::app::picture::PictureCache;
 use lightcone::app::{LessonMsg, Model, Msg, debugger};
@@ -7,7 +7,8 @@ use lightcone::scenes::sandbox;
 
 use super::{search, spec};
 
-/// The stage in windows that are 1440 and 390 px wide, and whether time runs down.
+/// Diagram layouts for windows 1440 px and 390 px wide, as ((width, height), whether the time axis is
+/// vertical).
 const STAGES: [((f64, f64), bool); 2] = [((810.0, 610.0), false), ((378.0, 500.0), true)];
 
 fn found(text: &str) -> Model {
@@ -20,7 +21,7 @@ fn found(text: &str) -> Model {
 }
 
 #[test]
-fn under_the_debugger_no_change_passes_for_that_of_its_event() {
+fn debugger_hides_state_changes_that_could_be_misattributed_to_its_event() {
     let text = "// nodes: 2
         // faults: delay
         #[derive(Clone)] enum Message { Add, Look, Check }
@@ -51,7 +52,7 @@ fn under_the_debugger_no_change_passes_for_that_of_its_event() {
     let (late, sum) = ("is_late false → true", "sum 0 → 1");
     let both = format!("{late}, {sum}");
     assert_eq!(changes(&model), [&*both, &both]);
-    // The two starts, and then `Add`, `Look` and `Check`.
+    // Turns 0 and 1 start the two nodes. Turns 2 to 4 deliver `Add`, `Look` and `Check`.
     for (turn, expected) in [(2, [sum, sum]), (3, ["looks 0 → 1, sum 0 → 1", ""]), (4, [&both, late])] {
         debugger::go_to(&mut model, turn);
         assert_eq!(changes(&model), expected, "turn {turn}");
@@ -63,7 +64,7 @@ fn rows(model: &Model) -> Vec<String> {
 }
 
 #[test]
-fn the_cards_show_what_the_check_read_and_then_what_the_story_changes() {
+fn node_cards_list_checked_fields_before_changed_fields() {
     let text = "// nodes: 2
         #[derive(Clone)] enum Message { Ping }
         #[derive(Default)] struct Node { a: u8, b: u8, c: u8, pings: u8, limit: u8, excess: u8 }
@@ -81,7 +82,7 @@ fn the_cards_show_what_the_check_read_and_then_what_the_story_changes() {
 }
 
 #[test]
-fn a_field_counts_as_read_however_the_check_reaches_it() {
+fn fields_read_by_a_check_are_detected_for_any_access_form() {
     let code = "#[derive(Clone)] enum Message { Ping }
         #[derive(Default, PartialEq)] struct Disk { term: u8, log: Vec<u8> }
         #[derive(Default)] struct Node { a: u8, b: u8, c: u8, on: bool, vote: Option<u8>, seen: BTreeSet<u8>, disk: Disk }

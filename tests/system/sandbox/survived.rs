@@ -1,4 +1,5 @@
-//! The run with faults that is shown after a search without a find, and after a passed submission.
+//! Tests the sample run with faults that the page shows after a search finds no counterexample or a
+//! submission passes.
 
 use lightcone::app::submission::{self, Standing};
 use lightcone::app::{LessonMsg, Model, Msg, restore, save, screen, survived};
@@ -19,7 +20,7 @@ fn typed(text: &str) -> Model {
     model
 }
 
-/// The caption's number of crashes is that of the trace's events.
+/// Asserts that the caption reports as many crashes as the trace contains.
 fn assert_counts_crashes(model: &Model) {
     let (trace, caption) = (model.trace(), screen::caption(model));
     let words = match trace.events().filter(|&event| trace.kind(event) == EventKind::Crash).count() {
@@ -36,7 +37,7 @@ fn assert_counts_crashes(model: &Model) {
 }
 
 #[test]
-fn a_search_shows_one_of_its_runs_and_keeps_the_learner_s_run_and_the_next_search() {
+fn showing_a_survived_run_preserves_the_learners_run_and_next_search() {
     let mut model = typed(REDLOCK);
     model.update(Msg::Seek(6));
     model.update(Msg::Act(Act::Crash(NodeId(1))));
@@ -45,7 +46,7 @@ fn a_search_shows_one_of_its_runs_and_keeps_the_learner_s_run_and_the_next_searc
     };
     let (own, before) = (model.spec(), state(&model));
     assert!(!own.tape.actions().is_empty());
-    // The second time stands for a longer search.
+    // The second iteration simulates a longer search.
     for tried in [20, 40] {
         survived::show(&mut model, &own, tried);
         let attempts = Attempts::new(&own);
@@ -60,7 +61,7 @@ fn a_search_shows_one_of_its_runs_and_keeps_the_learner_s_run_and_the_next_searc
 }
 
 #[test]
-fn an_edit_keeps_the_survived_faults_out_of_the_next_search() {
+fn search_after_an_edit_excludes_the_faults_of_the_shown_run() {
     let (mut model, edited) = (typed(REDLOCK), format!("{REDLOCK}// x"));
     let own = model.spec();
     survived::show(&mut model, &own, 20);
@@ -73,7 +74,7 @@ fn an_edit_keeps_the_survived_faults_out_of_the_next_search() {
 }
 
 #[test]
-fn no_run_is_shown_without_faults_for_another_text_or_in_the_lab() {
+fn survived_run_is_not_shown_without_faults_for_another_program_or_in_the_lab() {
     let calm = typed(&REDLOCK.replace("reliable, latency, crashes", "none"));
     let (mut lab, run) = (typed(REDLOCK), typed(REDLOCK).spec());
     lab.update(Msg::Guide(LessonMsg::Show(false)));
@@ -85,7 +86,7 @@ fn no_run_is_shown_without_faults_for_another_text_or_in_the_lab() {
 }
 
 #[test]
-fn a_pass_shows_one_of_its_runs_and_leads_back_to_run_one() {
+fn passed_submission_shows_a_sample_run_and_can_return_to_the_first() {
     for text in
         [include_str!("../../challenges/once/right.txt"), include_str!("../../challenges/counter/right.txt")]
     {

@@ -1,4 +1,5 @@
-//! What programs say of themselves beside their events: it changes no run, and it goes back, branches and crashes with it.
+//! Tests notes: the spans, beliefs and operations that programs record alongside their events. Notes do not
+//! change a run, and they follow its rewinds, branches and crashes.
 
 use std::sync::Arc;
 
@@ -10,14 +11,15 @@ use serde::Serialize;
 
 use super::*;
 
-/// A scene's own program, with notes of each kind around what it does in each turn.
+/// A wrapper around a scene's program that records spans, beliefs and operations around each of its handler
+/// calls.
 #[derive(Clone, Serialize)]
 struct Talkative {
     #[serde(skip)]
     program: Box<dyn Program>,
     turns: u32,
     call: Option<Call>,
-    /// Whether it does something about each message, a turn later. That is an event.
+    /// Whether to record a `delivers` event for each received message in the node's next turn.
     delivers: bool,
     kept: Option<Received>,
 }
@@ -75,7 +77,7 @@ impl Program for Talkative {
     }
 }
 
-/// A scene whose programs talk.
+/// Returns the setup of `scene` with every program wrapped in `Talkative`, so that it records notes.
 fn talkative(scene: &'static Scene, delivers: bool) -> Arc<Setup> {
     let mut setup = RunSpec::of(scene).setup();
     let spawn = Arc::clone(&setup.spawn);
@@ -86,7 +88,7 @@ fn talkative(scene: &'static Scene, delivers: bool) -> Arc<Setup> {
 }
 
 #[test]
-fn notes_change_no_run() {
+fn recording_notes_does_not_change_the_trace_hash() {
     for scene in scenes::ALL {
         let plain = finish(RunSpec::of(scene)).1;
         let mut engine = Engine::new(talkative(scene, false));
@@ -112,8 +114,8 @@ fn notes_change_no_run() {
 }
 
 #[test]
-fn notes_go_back_and_branch_with_the_run() {
-    // A scene in which a node crashes and comes back.
+fn notes_match_a_fresh_run_after_rewinding_and_branching() {
+    // In this scene a node crashes and restarts.
     let setup = talkative(scenes::find("thruster").expect("a scene"), false);
     let notes = |engine: &Engine| engine.trace().notes().map(|note| format!("{note:?}")).collect::<Vec<_>>();
     let fresh = |tape: &Tape, turns: u64| {
@@ -142,7 +144,7 @@ fn notes_go_back_and_branch_with_the_run() {
 }
 
 #[test]
-fn what_a_node_does_about_a_message_later_is_tied_to_it() {
+fn deferred_event_is_linked_to_the_message_that_it_handles() {
     let mut engine = Engine::new(talkative(scenes::find("crossed-letters").expect("a scene"), true));
     while engine.step().is_ok() {}
     let trace = engine.trace();

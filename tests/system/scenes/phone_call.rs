@@ -1,4 +1,5 @@
-//! Stamps of two orders by clocks that are off, with and without a wait, against the times worked out by hand.
+//! Compares the timestamps that skewed clocks give to two commands, with and without commit wait, with
+//! independently calculated values.
 
 use std::sync::Arc;
 
@@ -11,8 +12,11 @@ use super::*;
 const G1: NodeId = NodeId(1);
 const G2: NodeId = NodeId(3);
 
-/// The stamps of the two orders in nanoseconds, counted from the true time of the first, and whether it was done first. The
-/// clocks are ahead by these nanoseconds.
+/// Runs the `phone-call` scene and returns the timestamps of its two commands, and whether they were executed
+/// in order. The timestamps are relative to the true time of the first command.
+///
+/// `admits` is the assumed clock error bound, and `g1` and `g2` are the stations' clock offsets. All times
+/// are in nanoseconds.
 fn stamps(admits: i64, (g1, g2): (i64, i64), waits: bool) -> (i64, i64, bool) {
     let dials = [
         ("phone-call.admits".to_owned(), admits),
@@ -43,7 +47,7 @@ fn stamps(admits: i64, (g1, g2): (i64, i64), waits: bool) -> (i64, i64, bool) {
 }
 
 #[test]
-fn orders_are_stamped_as_worked_out_by_hand() {
+fn command_timestamps_match_the_calculated_values() {
     const MS: i64 = 1_000_000;
     let cases = [
         (0, (0, 0), false, (0, 3 * MS, true)),
@@ -68,7 +72,7 @@ fn orders_are_stamped_as_worked_out_by_hand() {
 }
 
 #[test]
-fn a_call_that_no_clock_hears_takes_a_stamp_or_a_wait() {
+fn out_of_band_causality_needs_a_forwarded_timestamp_or_commit_wait() {
     let with = |stamps, reads_out| {
         verdicts(&run(
             "phone-call",

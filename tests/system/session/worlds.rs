@@ -1,5 +1,5 @@
-//! Several runs side by side: kept in the link and in the session, taken back, and seen by a node that may not be able to
-//! tell them apart.
+//! Tests the comparison of several runs: storing it in links and sessions, undoing it, and viewing it from a
+//! node that may be unable to distinguish the runs.
 
 use std::collections::BTreeMap;
 
@@ -22,7 +22,8 @@ fn names(model: &Model) -> Vec<&str> {
     model.others().iter().map(lightcone::app::ComparedRun::name).collect()
 }
 
-/// A scene with chance in it, after so many turns.
+/// Returns a session of the `telemetry` scene after 40 turns, with an unreliable network so that the seed
+/// matters.
 fn telemetry() -> Model {
     let mut model = Model::new(scenes::find("telemetry").expect("it exists"));
     model.update(Msg::Assume("reliable".to_owned(), false));
@@ -30,7 +31,8 @@ fn telemetry() -> Model {
     model
 }
 
-/// The first scene, whose second branch crashes Bob, beside the first branch and another seed.
+/// Returns a session of the `crossed-letters` scene on a branch that crashes Bob. The branch is compared with
+/// the original branch and with seed 8.
 fn branch_and_seed() -> Model {
     let mut model = letters();
     steps(&mut model, 8);
@@ -44,7 +46,7 @@ fn branch_and_seed() -> Model {
 }
 
 #[test]
-fn what_stands_beside_a_run_is_in_its_link_and_in_the_session() {
+fn compared_runs_are_stored_in_links_and_saved_sessions() {
     let model = branch_and_seed();
     let hashes = |model: &Model| -> Vec<_> { model.others().iter().map(|o| o.trace().hash()).collect() };
     let link = model.link().write();
@@ -63,7 +65,7 @@ fn what_stands_beside_a_run_is_in_its_link_and_in_the_session() {
 }
 
 #[test]
-fn comparing_is_taken_back_and_done_again_step_by_step() {
+fn comparison_changes_can_be_undone_and_redone() {
     let mut model = branch_and_seed();
     let before = model.link().write();
     model.update(Msg::Compare(Comparing::Drop(0)));
@@ -78,14 +80,14 @@ fn comparing_is_taken_back_and_done_again_step_by_step() {
     assert_eq!(undo(ViewMsg::Redo).0, ["branch 1"]);
     assert_eq!(undo(ViewMsg::Redo).0, ["branch 1", "seed 8"]);
     assert_eq!(model.link().write(), before, "and nothing was forgotten on the way");
-    // A run that came back stands where the present one stands.
+    // A compared run restored by redo follows the current run's time.
     let now = model.engine().now();
     assert!(model.others().iter().all(|other| other.engine().now() <= now));
     assert_eq!(screen::comparison(&model, 0).expect("it is there").name, "branch 1");
 }
 
 #[test]
-fn a_link_that_shows_runs_that_cannot_be_is_refused() {
+fn link_with_too_many_compared_runs_or_an_overlong_name_is_rejected() {
     let mut model = letters();
     for seed in 0..MAX_BESIDE + 2 {
         with(&mut model, CompareTarget::Written((100 + seed).to_string()));
@@ -105,13 +107,13 @@ fn a_link_that_shows_runs_that_cannot_be_is_refused() {
 }
 
 #[test]
-fn the_next_seeds_make_six_worlds() {
+fn comparing_seeds_adds_runs_for_the_next_five_seeds() {
     let mut model = telemetry();
     let own = model.spec().seed.0;
     with(&mut model, CompareTarget::Seeds);
     let expected: Vec<String> = (1..=5).map(|on| format!("seed {}", own + on)).collect();
     assert_eq!(names(&model), expected);
-    // Each is the run of that seed by itself, as far as the present instant.
+    // Each compared run matches a standalone run of its seed up to the current time.
     for (other, seed) in model.others().iter().zip(own + 1..) {
         let mut spec = model.spec();
         spec.seed = lightcone::base::Seed(seed);
@@ -120,7 +122,7 @@ fn the_next_seeds_make_six_worlds() {
         assert_eq!(other.trace().len(), alone.trace().len(), "seed {seed}");
     }
     let worlds = screen::side_by_side(&model);
-    // What is marked here as lacking elsewhere does lack there, told by names and labels alone.
+    // An event marked as missing from other runs has a label and a description that identify those runs.
     let mut marked = 0;
     for event in model.trace().events() {
         let Some(differs) = worlds.here(event) else { continue };
@@ -140,7 +142,7 @@ fn the_next_seeds_make_six_worlds() {
 }
 
 #[test]
-fn the_choices_of_a_dial_stand_side_by_side() {
+fn choices_of_a_dial_can_be_compared_side_by_side() {
     let mut model = Model::new(scenes::find("real-causes").expect("it exists"));
     steps(&mut model, 30);
     with(&mut model, CompareTarget::Dial("real-causes.cause".to_owned()));
@@ -152,13 +154,14 @@ fn the_choices_of_a_dial_stand_side_by_side() {
     }
 }
 
-/// A node's own history, without a look at how runs are compared: what a program could log.
+/// Returns the serialised local history of `node`: everything that its program could have logged. This is
+/// independent of the comparison code under test.
 fn history(trace: &Trace, node: NodeId) -> Vec<u8> {
     scenes::history::local_history(trace, node, Some(EventId(trace.len() as u32)))
 }
 
 #[test]
-fn a_node_cannot_tell_runs_apart_exactly_where_its_histories_are_the_same_bytes() {
+fn runs_are_indistinguishable_to_a_node_exactly_when_its_histories_match() {
     let mut verdicts = BTreeMap::new();
     for (scene, turns) in [("crossed-letters", 8), ("telemetry", 60), ("six-worlds", 60), ("clock-sync", 50)]
     {
@@ -176,7 +179,7 @@ fn a_node_cannot_tell_runs_apart_exactly_where_its_histories_are_the_same_bytes(
                 assert_eq!(view.counts == [0; 3], is_same, "{case}");
                 let worlds = screen::side_by_side(&model);
                 assert_eq!(worlds.apart_there(place).is_none() && view.first[0].is_none(), is_same, "{case}");
-                // Nothing is marked that the node did not notice itself.
+                // Only events that the node itself observed are marked.
                 let marked = other.trace().events().filter(|event| worlds.there(place, *event).is_some());
                 let kinds = |event: EventId| (other.trace().node(event), other.trace().kind(event));
                 let unnoticed = [EventKind::Crash, EventKind::Pause, EventKind::Resume];
@@ -192,7 +195,7 @@ fn a_node_cannot_tell_runs_apart_exactly_where_its_histories_are_the_same_bytes(
 }
 
 #[test]
-fn a_difference_that_a_node_sees_is_listed_with_both_readings_of_its_clock() {
+fn timing_difference_in_a_node_view_lists_both_clock_readings() {
     let mut model = Model::new(scenes::find("clock-sync").expect("it exists"));
     model.update(Msg::Assume("latency".to_owned(), false));
     steps(&mut model, 60);
@@ -213,18 +216,18 @@ fn a_difference_that_a_node_sees_is_listed_with_both_readings_of_its_clock() {
 }
 
 #[test]
-fn a_node_that_looks_at_several_runs_has_its_own_lane_and_its_own_clock() {
+fn node_view_of_a_comparison_uses_only_its_lane_and_wall_clock() {
     let mut model = telemetry();
     let g2 = model.view.lanes[0];
     let stranger = NodeId::first(model.trace().nodes()).find(|node| !model.view.lanes.contains(node));
     let stranger = stranger.expect("the scene does not show every lane");
-    // Alone: its lane comes to those that were chosen.
+    // Without a comparison, the observer's lane is added to the selected lanes.
     model.update(Msg::ViewAs(ViewAs::Node(stranger, Sight::Saw)));
     assert_eq!(model.view.drawn_lanes()[0], stranger);
     assert_eq!(model.view.drawn_lanes().len(), model.view.lanes.len() + 1);
     assert_eq!(screen::events(&model, 0, 1_000).all, screen::visible_count(&model), "the table has it too");
     model.update(Msg::ViewAs(ViewAs::Outside));
-    // Side by side: nothing but its lane, by its own clock, in each run.
+    // In a comparison, each run shows only the observer's lane, on the axis of its wall clock.
     with(&mut model, CompareTarget::Seeds);
     assert_eq!(model.view.axis, Axis::Causal);
     model.update(Msg::ViewAs(ViewAs::Node(g2, Sight::Saw)));

@@ -1,14 +1,15 @@
-//! The files of texts against the code that names them. The compiler checks only that a compiled-in name exists.
+//! Checks the string catalogues against the code that uses their keys. The compiler checks only that a
+//! compiled-in key exists.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::source::{File, files, strings_of};
 
-/// The page's texts, which are loaded at run time.
+/// Path of the page's string catalogue, which is loaded at run time.
 const PAGE_TEXTS: &str = "www/words/en.txt";
 
 #[test]
-fn every_text_is_used_by_its_package_and_every_name_has_one_text() {
+fn every_catalogue_key_is_used_and_has_exactly_one_text() {
     let files = files(&["rs", "txt"]);
     assert!(files.iter().filter(|it| user_of(it).is_some()).count() > 10, "the texts have moved");
     let calls: usize = files.iter().map(|it| run_time_names(it).len()).sum();
@@ -18,7 +19,7 @@ fn every_text_is_used_by_its_package_and_every_name_has_one_text() {
 }
 
 #[test]
-fn each_kind_of_mistake_is_found() {
+fn unused_conflicting_duplicate_and_missing_keys_are_detected() {
     let files = [
         ("src/app/words.txt", "# a: comment\nshared: One\nunused: Two"),
         ("src/app/a.rs", r#"say!("shared") // "unused""#),
@@ -68,13 +69,14 @@ fn mistakes(files: &[&File]) -> Vec<String> {
     found
 }
 
-/// The folder whose code uses a file of texts.
+/// Returns the folder whose code uses the string catalogue `file`, or `None` if the file is not a catalogue.
 fn user_of(file: &File) -> Option<&str> {
     let is_of_page = [PAGE_TEXTS, "src/app/web_words.txt"].contains(&file.path.as_str());
     if is_of_page { Some("src/web/") } else { file.path.strip_suffix("words.txt") }
 }
 
-/// The names that a file of the page looks up at run time: those of `say!`, unless that is the macro of `lightcone_words`.
+/// Returns the catalogue keys that a file in `src/web` looks up at run time. These are the keys passed to
+/// `say!`, except to the compiled-in `say!` of `lightcone_words`.
 fn run_time_names(file: &File) -> Vec<&str> {
     let is_compiled_in = |line: &str| line.starts_with("use lightcone_words::") && line.contains("say");
     if !file.path.starts_with("src/web/")

@@ -1,4 +1,4 @@
-//! The parts of `test` and `ci`, and their command lines.
+//! The table of named checks (*parts*) that `test` and `ci` run, and the parsing of those commands' options.
 
 use std::path::PathBuf;
 
@@ -8,14 +8,14 @@ use crate::Done;
 use crate::counts::Counts;
 use crate::dist::program::Build;
 
-/// How much is checked.
+/// Whether tests run a reduced or the full set of cases.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Size {
-    /// Every kind of test of the product, with fewer cases.
+    /// Runs every kind of product test, with a reduced set of cases.
     Small,
     /// The small size plus more seeds, themes and window sizes, and every lesson in the browser.
     Extended,
-    /// Every case, package and download.
+    /// Tests every case, package and download.
     All,
 }
 
@@ -27,17 +27,17 @@ impl Size {
     }
 }
 
-/// The tests of a part that run.
+/// Selects how many of a check's tests run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Share {
-    /// Those of `test`, which has only some of the browser tests.
+    /// The subset for a plain `cargo xtask test`, which includes only some browser tests.
     Quick,
-    /// All of them.
+    /// All tests, with either the reduced or the full set of cases.
     Whole(Size),
 }
 
 impl Share {
-    /// How many cases each test has.
+    /// Returns whether tests run the reduced or the full set of cases.
     pub fn size(self) -> Size {
         match self {
             Self::Quick => Size::Small,
@@ -45,13 +45,13 @@ impl Share {
         }
     }
 
-    /// The page that the browser tests open.
+    /// Returns the build of the page that the browser tests use.
     pub fn page(self) -> Page {
         if self == Self::Quick { Page::Development } else { Page::Release }
     }
 }
 
-/// The command that runs a part. `test --all` runs every part.
+/// The commands that run a check by default. `test --all` runs every check.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Tier {
     Test,
@@ -60,7 +60,7 @@ enum Tier {
     All,
 }
 
-/// The background jobs that must end before a part starts.
+/// The background jobs that must finish before a check starts.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum After {
     Nothing,
@@ -68,7 +68,7 @@ pub enum After {
     ToolsAndPage,
 }
 
-/// A part of the checks.
+/// A named check, such as `clippy` or `wasm`, that `test` or `ci` can run.
 pub struct Part {
     pub name: &'static str,
     tier: Tier,
@@ -87,7 +87,7 @@ const fn part(
     Part { name, tier, after, title, run }
 }
 
-/// All parts in the order in which they run. `docs/contributing.md` describes each.
+/// All checks, in execution order. `docs/contributing.md` describes each.
 #[rustfmt::skip]
 const PARTS: &[Part] = {
     use After::{Nothing, Tools, ToolsAndPage as Built};
@@ -121,14 +121,15 @@ const PARTS: &[Part] = {
     ]
 };
 
-/// The parts of `ci` that compile nothing of the product, and the others. `.ci/run` has `cargo test` between them.
+/// Name of the group of CI checks that compile no product code; `LONG` names the rest. `.ci/run` runs
+/// `cargo test` between the two.
 const QUICK: &str = "quick";
 pub const LONG: &str = "long";
 
 /// The group that runs in [`Size::Extended`]. `.github/workflows/extended.yml` runs it on a schedule.
 const EXTENDED: &str = "extended";
 
-/// Further names for `--only`, each for several parts.
+/// Named groups of checks that `--only` accepts.
 const GROUPS: [(&str, &[&str]); 6] = [
     (QUICK, &["format", "javascript", "xtask"]),
     (LONG, &["clippy", "doc-tests", "sweeps", "wasm", "trunk", "screens", "lessons", "panels"]),
@@ -138,7 +139,7 @@ const GROUPS: [(&str, &[&str]); 6] = [
     ("install", &["program", "npm", "cargo-install", "cargo-package"]),
 ];
 
-/// The program's archive around the built release page.
+/// Builds and tests the binary's archive, embedding the already built release page.
 pub fn archive() -> Done<Counts> {
     install::archive(&site(), Build::Checks)
 }
@@ -147,33 +148,33 @@ fn site() -> PathBuf {
     Page::Release.folder()
 }
 
-/// The parts that a command runs.
+/// The set of checks selected on the command line.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Chosen<'a> {
-    /// Those of `test`.
+    /// The default checks of `cargo xtask test`.
     Test,
-    /// Those of `ci`.
+    /// The checks of `cargo xtask ci`.
     Ci,
-    /// Every part.
+    /// Every check.
     All,
-    /// A part or a group.
+    /// The single check or group named with `--only`.
     Only(&'a str),
 }
 
-/// What `test` or `ci` runs.
+/// The parsed options of `test` or `ci`: which checks to run, and how thoroughly.
 pub struct Selection<'a> {
     pub share: Share,
     pub chosen: Chosen<'a>,
 }
 
 impl<'a> Selection<'a> {
-    /// The command `ci`.
+    /// The selection for `cargo xtask ci` without options.
     pub const CI: Self = Self { share: Share::Whole(Size::Small), chosen: Chosen::Ci };
 
-    /// Reads the options of `test`.
+    /// Parses the options of `cargo xtask test`.
     ///
     /// # Errors
-    /// When an option or a part is unknown.
+    /// Fails if an option or the name of a check is unknown.
     pub fn parse(options: &[&'a str]) -> Done<Self> {
         let (share, chosen) = match *options {
             [] => (Share::Quick, Chosen::Test),
@@ -195,10 +196,10 @@ impl<'a> Selection<'a> {
         Ok(selection)
     }
 
-    /// Reads the options of `ci`, apart from `--resume`.
+    /// Parses the options of `cargo xtask ci`, other than `--resume`.
     ///
     /// # Errors
-    /// When an option or a part is unknown.
+    /// Fails if an option or the name of a check is unknown.
     pub fn parse_ci(options: &[&'a str]) -> Done<Self> {
         match options {
             [] => Ok(Self::CI),
@@ -207,7 +208,7 @@ impl<'a> Selection<'a> {
         }
     }
 
-    /// The parts to run.
+    /// Returns the selected checks in execution order.
     pub fn parts(&self) -> impl Iterator<Item = &'static Part> {
         PARTS.iter().filter(|part| match self.chosen {
             Chosen::Test => matches!(part.tier, Tier::Test | Tier::Both),
@@ -220,7 +221,7 @@ impl<'a> Selection<'a> {
         })
     }
 
-    /// A sentence on what does not run, if anything.
+    /// Returns a message that says which checks this selection omits, if any.
     pub fn left_out(&self) -> Option<String> {
         let of = |tier| names(PARTS.iter().filter(|part| part.tier == tier));
         match self.chosen {
@@ -242,7 +243,7 @@ impl<'a> Selection<'a> {
     }
 }
 
-/// The names of these parts, as a list.
+/// Joins the names of `parts` with commas.
 pub fn names(parts: impl Iterator<Item = &'static Part>) -> String {
     Vec::from_iter(parts.map(|part| part.name)).join(", ")
 }
@@ -256,7 +257,7 @@ mod tests {
     }
 
     #[test]
-    fn ci_has_every_browser_test_and_leaves_only_cargo_test_of_the_quick_parts() {
+    fn test_and_ci_select_the_expected_parts() {
         assert_eq!(chosen(&[]), Ok((Share::Quick, "xtask, cargo-test, wasm, screens, lessons".to_owned())));
         assert_eq!(
             names(Selection::CI.parts()),
@@ -266,7 +267,7 @@ mod tests {
     }
 
     #[test]
-    fn the_script_of_ci_runs_each_of_its_parts_once() {
+    fn ci_script_runs_each_ci_part_once() {
         let script = std::fs::read_to_string(crate::shell::root().join(".ci/run")).expect("the script");
         let calls = script.lines().filter_map(|line| line.strip_prefix("step cargo xtask ci"));
         let parts = calls.flat_map(|options| {
@@ -289,7 +290,7 @@ mod tests {
     }
 
     #[test]
-    fn every_part_and_group_runs_alone_in_both_sizes() {
+    fn only_option_selects_any_part_or_group() {
         let parts = PARTS.iter().map(|part| (part.name, part.name.to_owned()));
         for (name, parts) in parts.chain(GROUPS.map(|(name, parts)| (name, parts.join(", ")))) {
             let size = if name == EXTENDED { Size::Extended } else { Size::Small };
@@ -300,7 +301,7 @@ mod tests {
     }
 
     #[test]
-    fn every_released_name_of_a_part_is_still_taken() {
+    fn released_part_names_are_still_accepted() {
         let released = "format javascript workflows clippy benches docs native facade wasm trunk outside browser panels \
                         webkit archive install";
         for name in released.split(' ') {
@@ -317,7 +318,7 @@ mod tests {
     }
 
     #[test]
-    fn the_manual_gives_each_part_its_command() {
+    fn contributing_guide_lists_each_part_with_its_command() {
         let manual = std::fs::read_to_string(crate::shell::root().join("docs/development/contributing.md"));
         let manual = manual.expect("the manual");
         for Part { name, tier, .. } in PARTS {

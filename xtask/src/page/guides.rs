@@ -1,4 +1,5 @@
-//! The manual as the page shows it below `#teach/guide`: each heading gets an id, and each link an address in the page.
+//! Converts the manual for display in the page under `#teach/guide`, by adding heading IDs and rewriting
+//! links to in-page routes.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -8,7 +9,8 @@ use base64::prelude::BASE64_STANDARD;
 
 use crate::{Done, shell};
 
-/// The guides that *Teach* lists, in order. The page also gets all that they link to.
+/// The manual pages listed on the *Teach* screen, in order. All pages that they link to are included in the
+/// site too.
 const LISTED: [&str; 12] = [
     "docs/guide/getting-started.md",
     "docs/guide/concepts.md",
@@ -31,13 +33,13 @@ const ADDRESS_NAMES: [(&str, &str); 3] = [
     ("docs/reference/lesson-format.md", "lesson-reference"),
 ];
 
-/// The page looks here for a section that its guide no longer has.
+/// The redirect table for manual sections that have moved.
 const MOVED: &str = include_str!("moved_sections.txt");
 
-/// The guides and their list, by their places in the built page.
+/// Returns the converted manual pages and their index, keyed by path in the built site.
 ///
 /// # Errors
-/// When a linked file cannot be read.
+/// Fails if a linked file cannot be read.
 pub fn guides() -> Done<BTreeMap<String, String>> {
     build(&LISTED)
 }
@@ -55,7 +57,7 @@ fn build(listed: &[&str]) -> Done<BTreeMap<String, String>> {
             None => {}
         }
         let text = String::from_utf8_lossy(&read(&path)?).into_owned();
-        // As text, which the single file and every pack can hold.
+        // Store pictures as Base64 text, which every package format can hold.
         for picture in text.lines().filter_map(picture) {
             let bytes = read(&resolve(&path, picture))?;
             all.insert(format!("guides/pictures/{}.txt", file_name(picture)), BASE64_STANDARD.encode(bytes));
@@ -101,7 +103,7 @@ fn file_name(path: &str) -> &str {
     path.rsplit_once('/').map_or(path, |(_, name)| name)
 }
 
-/// The path of the picture that a line shows.
+/// Returns the image path if `line` is a Markdown WebP image.
 fn picture(line: &str) -> Option<&str> {
     line.strip_prefix("![")?.split_once("](")?.1.strip_suffix(')').filter(|path| path.ends_with(".webp"))
 }
@@ -119,13 +121,14 @@ fn place(path: &str) -> String {
     format!("guides/{}.md", name(path))
 }
 
-/// A heading's id as GitHub makes it, in the letters that an address in the page may have.
+/// Returns a GitHub-style anchor for a heading, restricted to the characters allowed in the page's routes.
 fn slug(heading: &str) -> String {
     let letters = heading.trim().to_lowercase().replace(' ', "-");
     letters.chars().filter(|it| it.is_ascii_alphanumeric() || *it == '-').collect()
 }
 
-/// A guide with ids and addresses. The files that it links to are added to `wanted`.
+/// Adds heading IDs to a manual page and rewrites its links to in-page routes. Appends the linked files to
+/// `wanted`.
 fn linked(markdown: &str, own: &str, wanted: &mut Vec<String>) -> String {
     let (mut guide, mut fence) = (String::new(), 0);
     for line in markdown.lines() {
@@ -173,7 +176,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn headings_and_links_change_and_code_stays() {
+    fn headings_and_links_are_rewritten_outside_code() {
         let code = "````\n```\n## A [b](c.md)\n```\n````\n`[d](#e)` [f](https://g.org/)\n";
         let mut wanted = Vec::new();
         assert_eq!(linked(code, "docs/own.md", &mut wanted), code);
@@ -185,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn the_page_has_every_page_of_the_manual() {
+    fn site_includes_every_manual_page() {
         let all = guides().unwrap();
         for folder in ["docs", "docs/guide", "docs/reference", "docs/development"] {
             for entry in fs::read_dir(shell::root().join(folder)).unwrap() {
@@ -243,7 +246,7 @@ mod tests {
     }
 
     #[test]
-    fn every_link_to_a_guide_leads_to_its_heading() {
+    fn every_guide_link_targets_an_existing_heading() {
         let all = guides().unwrap();
         let teach = crate::page::texts::source("teach.md").unwrap();
         let links = all.values().chain([&teach]).flat_map(|text| text.split("](#teach/guide/").skip(1));

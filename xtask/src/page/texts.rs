@@ -1,4 +1,5 @@
-//! The texts that the page fetches at run time, read from `www` and from the faults' opening comments.
+//! Collects the text files that the page fetches at run time, from `www` and from the faults' module
+//! documentation.
 
 use std::fs;
 
@@ -10,16 +11,16 @@ use super::html;
 use super::reference::{REFERENCE, reference};
 use crate::{Done, shell};
 
-/// The lesson of a new session.
+/// Path of the lesson that a new session opens.
 pub const OPENING_LESSON: &str = "lessons/crossed-letters.md";
 
-/// The page's own texts.
+/// Path of the file with the page's UI strings.
 pub const WORDS: &str = "words/en.txt";
 
-/// Adds all texts to the page.
+/// Adds all text content, such as lessons, guides and UI strings, to the site.
 ///
 /// # Errors
-/// When a source cannot be read.
+/// Fails if a source file cannot be read.
 pub fn put_all(files: &mut Files) -> Done {
     for text in [names("lessons")?, names("recaps")?].concat() {
         files.put(&text, source(&text)?);
@@ -43,9 +44,10 @@ pub fn put_all(files: &mut Files) -> Done {
     Ok(())
 }
 
-/// Adds the released lessons that have a step which the present one lacks. A grader needs no others.
+/// Adds the lessons from earlier releases that have a step missing from the current version. Only those are
+/// needed to grade old work.
 fn put_editions(files: &mut Files) -> Done {
-    // A file manager may leave its own files there.
+    // Skip stray files, such as those left by a file manager.
     for release in names("editions")?.iter().filter(|name| !name.contains('.')) {
         for name in names(release)?.iter().filter(|name| name.ends_with(".md")) {
             let (released, present) = (source(name)?, source(&name.replace(release, "lessons"))?);
@@ -59,10 +61,10 @@ fn put_editions(files: &mut Files) -> Done {
     Ok(())
 }
 
-/// Fills the page's HTML with the front page's texts, such as `{front.title}`, and its pictures.
+/// Replaces placeholders such as `{front.title}` in `html` with the front page's strings and pictures.
 ///
 /// # Errors
-/// When a source cannot be read.
+/// Fails if a source file cannot be read.
 pub fn with_opening(html: &str) -> Done<String> {
     let mut html = html.to_owned();
     for (name, text) in catalogue()?.lines().filter_map(|line| line.split_once(": ")) {
@@ -74,23 +76,23 @@ pub fn with_opening(html: &str) -> Done<String> {
     Ok(html)
 }
 
-/// A text below `www`.
+/// Reads the text file `name` under `www`.
 ///
 /// # Errors
-/// When it cannot be read.
+/// Fails if the file cannot be read.
 pub fn source(name: &str) -> Done<String> {
     fs::read_to_string(shell::root().join("www").join(name))
         .map_err(|why| format!("cannot read www/{name}: {why}"))
 }
 
-/// The files of a folder below `www`.
+/// Lists the entries of a folder under `www`, as paths relative to `www`.
 fn names(folder: &str) -> Done<Vec<String>> {
     let entries = fs::read_dir(shell::root().join("www").join(folder))
         .map_err(|why| format!("cannot read www/{folder}: {why}"))?;
     Ok(entries.flatten().map(|entry| format!("{folder}/{}", entry.file_name().to_string_lossy())).collect())
 }
 
-/// The sections of each fault's opening comment, by the fault's id.
+/// Extracts the description of each fault from its module documentation, as (fault ID, Markdown).
 fn about_faults() -> Done<Vec<(String, String)>> {
     let cannot = |why| format!("cannot read src/faults: {why}");
     let mut found = Vec::new();
@@ -106,14 +108,14 @@ fn about_faults() -> Done<Vec<(String, String)>> {
     Ok(found)
 }
 
-/// The Markdown of a file's opening comment, from its first heading on.
+/// Extracts a Rust file's module documentation, starting at its first heading.
 fn sections(rust: &str) -> String {
     let comment = rust.lines().map_while(|line| line.strip_prefix("//!"));
     let lines = comment.map(|line| line.strip_prefix(' ').unwrap_or(line));
     lines.skip_while(|line| !line.starts_with("# ")).fold(String::new(), |text, line| text + line + "\n")
 }
 
-/// A file of words without comments and blank lines.
+/// Removes comments and blank lines from a string file.
 fn without_comments(words: &str) -> String {
     let entries = words.lines().filter(|line| !line.starts_with('#') && !line.trim().is_empty());
     entries.fold(String::new(), |text, line| text + line + "\n")
@@ -124,19 +126,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_faults_comment_becomes_its_sections() {
+    fn fault_docs_are_extracted_from_the_first_heading() {
         let rust =
             "//! Loses packets.\n//!\n//! # What it does\n//!\n//! It *loses*.\n\nuse x;\n//! # Not this\n";
         assert_eq!(sections(rust), "# What it does\n\nIt *loses*.\n");
     }
 
     #[test]
-    fn words_lose_comments_and_keep_their_spaces() {
+    fn stripping_comments_preserves_spaces_in_strings() {
         assert_eq!(without_comments("# Note: x\n\na.b: No. #1 \n\nc:  and\n"), "a.b: No. #1 \nc:  and\n");
     }
 
     #[test]
-    fn the_page_gets_its_words_and_no_fault_called_lib() {
+    fn site_includes_strings_lessons_fault_docs_and_needed_editions() {
         let mut files = Files::default();
         put_all(&mut files).expect("the sources are there");
         assert!(files.0.contains_key(WORDS) && files.0.contains_key(OPENING_LESSON));
