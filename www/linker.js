@@ -1,4 +1,4 @@
-/*! Links the chunks of the release page to its main module. The build puts it in front of wasm-bindgen's script. */
+/*! Links the release page's WebAssembly chunks to its main module. The build prepends this to wasm-bindgen's script. */
 
 /** @typedef {Record<string, WebAssembly.Module>} Chunks Compiled chunks by their names. */
 
@@ -10,7 +10,7 @@ const linkedPoints = new Set();
 let functionTable;
 
 /**
- * Instantiates those chunks of a split point that no other point has brought.
+ * Links a split point, instantiating any of its chunks that have not been instantiated yet.
  *
  * @param {string} point
  * @param {Chunks} chunks
@@ -31,10 +31,11 @@ export async function __link(point, chunks, main) {
 }
 
 /**
- * Starts the module for its class, whose code is in the session's chunks.
+ * Initialises the main module and links the session chunks, which contain the code of the `Lightcone` class.
  *
  * @param {(options: { module_or_path: WebAssembly.Module }) => Promise<WebAssembly.Exports>} load wasm-bindgen's initialiser
- * @param {() => Promise<BufferSource>[]} read the main module and those chunks. The npm package has them inside the module
+ * @param {() => Promise<BufferSource>[]} read reads the main module and the session chunks. The npm package embeds the
+ * chunks in the module
  */
 export async function __startClass(load, read) {
   const [main, ...files] = await Promise.all(linkedPoints.has("session") ? [] : read());
@@ -48,10 +49,13 @@ export async function __startClass(load, read) {
   return exports;
 }
 
-/** For `src/web/kit/split.rs`, which imports it by this name. @param {string} point */
+/** Returns whether a split point is linked. `src/web/kit/split.rs` imports this function by name. @param {string} point */
 export const __isLinked = (point) => linkedPoints.has(point);
 
-/** The imports `__wasm_split_load_POINT`. Each answers at once whether its point is linked, so split functions need not wait. */
+/**
+ * The `__wasm_split_load_POINT` imports. Each reports synchronously whether its split point is linked, so split functions
+ * need not wait.
+ */
 export const __loaders = new Proxy({}, {
   get: (_, name) => (/** @type {number} */ callback, /** @type {number} */ data) =>
     functionTable.get(callback)(data, linkedPoints.has(String(name).slice("__wasm_split_load_".length))),

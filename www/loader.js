@@ -1,15 +1,15 @@
-/*! Fetches and compiles the page's modules, and shows long waits and failures. It stands in the page, before `start.js`.
+/*! Fetches and compiles the page's modules, and shows progress and errors. Inlined in the page before `start.js`.
  *
- * `src/web/kit/loader.rs` is the other end.
+ * Its Rust counterpart is `src/web/kit/loader.rs`.
  */
 
 /**
- * @typedef {object} Manifest What the build has made: see `xtask/src/page/loader.rs`.
+ * @typedef {object} Manifest The build's output files: see `xtask/src/page/loader.rs`.
  * @property {string} main the name of the main module
- * @property {string} judge that of the judge's module
- * @property {Record<string, string[]>} chunks those of each split point's chunks
- * @property {Record<string, number>} sizes of all these, in bytes
- * @property {Record<string, string[]>} texts those that an address needs, by its first part
+ * @property {string} judge the name of the judge module, which contains the interpreter
+ * @property {Record<string, string[]>} chunks the names of each split point's chunks
+ * @property {Record<string, number>} sizes the size of each module and chunk, in bytes
+ * @property {Record<string, string[]>} texts the text files that a route needs, keyed by its first segment
  * @property {string[]} lessons the ids of the built-in lessons
  */
 /** @typedef {{ __link: typeof import("./linker.js").__link, initSync: () => WebAssembly.Exports }} Program */
@@ -18,16 +18,19 @@
   const { main, judge, chunks, sizes, texts, lessons } = /** @type {Manifest} */ (JSON.parse('$MANIFEST'));
   const build = document.querySelector("meta[name=lightcone-build]")?.getAttribute("content");
 
-  /** What the progress bar calls each split point, and the judge. @type {Record<string, string>} */
+  /** Progress bar labels for the split points and the judge module. @type {Record<string, string>} */
   const NAMES = { play: "the playground", draw: "Draw", step: "Step", session: "the lessons and the Lab", judge: "the interpreter" };
-  /** In milliseconds: a shorter wait is not shown; the rest is fetched after the first screen; a notice is read before a reload. */
+  /**
+   * Delays in milliseconds: before showing progress, from the first screen to prefetching, and from the update notice to
+   * the reload.
+   */
   const [LONG_WAIT, IDLE_AFTER, RELOAD_AFTER] = [500, 2000, 3000];
 
   /** @type {Map<string, Promise<WebAssembly.Module>>} */
   const compiling = new Map();
   /** @type {Map<string, WebAssembly.Module>} */
   const compiled = new Map();
-  /** The bytes that have come of each module that was ever asked for. @type {Map<string, number>} */
+  /** Bytes received so far for each requested module. @type {Map<string, number>} */
   const received = new Map();
   /** @type {Map<string, Promise<Response>>} */
   const earlyTexts = new Map();
@@ -35,7 +38,7 @@
   let program;
 
   /**
-   * A file that came, or an error that says in a sentence why it did not.
+   * Fetches a file. On failure, throws an error with a message for the user.
    *
    * @param {string} file
    * @param {RequestInit} [options]
@@ -56,7 +59,7 @@
 
   /** @param {string} name */
   async function compile(name) {
-    // A cache may have kept the failure of the last try.
+    // Bypass the cache on a retry, because it may hold the failed response.
     const options = received.has(name) ? { cache: /** @type {const} */ ("reload") } : undefined;
     received.set(name, 0);
     const answer = await came(`./${name}`, options);
@@ -69,7 +72,7 @@
     }
   }
 
-  /** A compiled module. It is fetched once, and again only after a failure. @param {string} name */
+  /** Returns a compiled module, fetching it on first use or after a failed attempt. @param {string} name */
   function moduleOf(name) {
     let module = compiling.get(name);
     if (!module) {
@@ -98,15 +101,15 @@
     return element;
   }
 
-  /** Ends what the card shows, or is about to show. */
+  /** Removes the status card, or cancels it if it has not appeared yet. */
   let dismiss = () => {};
 
   /**
-   * Shows the card after a delay, in place of any other. Returns what ends it.
+   * Shows a status card after a delay, replacing any other. Returns a function that dismisses it.
    *
    * @param {number} delay
    * @param {HTMLElement} card
-   * @param {() => void} [tick] is called while it is shown
+   * @param {() => void} [tick] called periodically to update the card
    */
   function show(delay, card, tick = () => {}) {
     dismiss();
@@ -114,7 +117,7 @@
     const ticks = setInterval(tick, 100);
     const timer = setTimeout(() => {
       tick();
-      // A modal dialog covers all that is outside it.
+      // A modal dialog would cover a card placed outside it.
       (document.querySelector("dialog[open]") ?? document.body).append(card);
     }, delay);
     return (dismiss = () => {
@@ -125,7 +128,7 @@
   }
 
   /**
-   * The compiled modules of these names. If they take long, a progress bar says what comes.
+   * Waits for the named modules to compile and returns them. Shows a progress bar if the wait is long.
    *
    * @param {string} what a key of `NAMES`
    * @param {string[]} names
@@ -140,14 +143,18 @@
     return Promise.all(names.map(moduleOf)).finally(end);
   }
 
-  /** The build that the server has now, if that is another than this page's. */
+  /** Returns the server's current build id if it differs from this page's. */
   async function newerBuild() {
     const page = await fetch(location.pathname, { cache: "reload" }).then((answer) => answer.text()).catch(() => "");
     const served = /<meta name="lightcone-build" content="(\w+)"/.exec(page)?.[1];
     return served === build ? undefined : served;
   }
 
-  /** Says that the site has changed, and reloads: by itself only once, since a cache may give the old page again. @param {string} served */
+  /**
+   * Shows an update notice and reloads. Reloads automatically only once per build, since a cache may serve the old page
+   * again.
+   * @param {string} served
+   */
   function reload(served) {
     const again = el("button", { type: "button", onclick: () => location.reload() }, "Reload");
     const card = el("div", { role: "alert" }, el("p", {}, "Lightcone has been updated since this tab was opened. Your work stays when it reloads."), again);
@@ -159,15 +166,15 @@
     }, RELOAD_AFTER);
   }
 
-  /** After a failure that a new deployment would explain. */
+  /** Reloads if the server has a new build. Called after failures that a new deployment could have caused. */
   async function checkBuild() {
     const served = await newerBuild();
     if (served) reload(served);
   }
 
-  /** The calls of `load` that wait, by their split points. @type {[string, (value?: unknown) => void][]} */
+  /** Pending `load` calls, as pairs of split point and resolver. @type {[string, (value?: unknown) => void][]} */
   let waiting = [];
-  /** Counts the tries and dismissals, so that a failure is shown only to a visitor who still waits. */
+  /** Counts attempts and dismissals, so that an error is shown only if the user is still waiting for that attempt. */
   let latest = 0;
 
   /** @param {string} point */
@@ -194,12 +201,12 @@
     }
   }
 
-  /** Whether nothing is fetched before it is needed. */
+  /** Whether prefetching is disabled. */
   let isThrifty = true;
-  /** Few lessons need the judge, but it is on the way from the front page to Step. */
+  /** Whether to prefetch the judge module. Few lessons need it, but Step does, and the front page leads there. */
   let wantsJudge = false;
 
-  /** Fetches what the first screen did not need, one module after the other. Returns whether that includes the judge. */
+  /** Prefetches the remaining modules one at a time. Returns whether they include the judge module. */
   async function rest() {
     const whenIdle = globalThis.requestIdleCallback ?? setTimeout;
     await new Promise((done) => whenIdle(done));
@@ -214,7 +221,7 @@
     isThrifty: () => isThrifty,
 
     /**
-     * Asks for all that the address needs, and returns the main module when that and the first screen's chunks are there.
+     * Requests everything that the current URL needs. Returns the main module once it and the first screen's chunks are compiled.
      *
      * @param {boolean} isFront whether the address leads to the front page
      * @param {boolean} isEmbedded
@@ -231,7 +238,7 @@
         answer.catch(() => earlyTexts.delete(address));
       }
       const [module] = await modules;
-      // A course page may have many frames.
+      // Embedded pages do not prefetch, because their host page may contain many frames.
       isThrifty = isEmbedded || location.protocol === "file:" || Reflect.get(navigator, "connection")?.saveData;
       wantsJudge = point !== "session";
       const later = () => setTimeout(() => rest().catch(() => {}), IDLE_AFTER);

@@ -1,14 +1,14 @@
-// The panel of "Make a course": defines the element `course-maker`. `src/web/session/teach/maker.rs` is the other end.
-// It is a classic script without imports, so that a site built without Node has it too.
+// Defines `course-maker`, the "Make a course" panel. Its Rust counterpart is `src/web/session/teach/maker.rs`.
+// This is a classic script without imports, so that it also works in a site built without Node.
 //
 // | In or near the element | Means |
 // |---|---|
-// | `data-words` | its texts, as lines of `name: text` |
+// | `data-words` | UI strings, as lines of `name: text` |
 // | `data-list` | the course as a `course.txt` of title, parts and ids. After a change the element sends the event `listed` |
-// | a child `data` | an own lesson: `value` is the id, and the content its text |
+// | a child `data` | a custom lesson: `value` is the id, and the content is the lesson's source |
 // | `input[data-term]` in its parent | a lesson's checkbox: `value` is the id, and `data-term` the name |
-// | `button[data-course]` in its parent | a ready course, as in `data-list`; a click makes it the draft |
-// | a `select` in its row | how far a puzzle goes: each option has a lesson's id and `data-minutes` |
+// | `button[data-course]` in its parent | a preset course in the `data-list` format; a click makes it the draft |
+// | a `select` in a checkbox's row | a puzzle's level: each option has a lesson id and `data-minutes` |
 
 /** @typedef {"html" | "scorm" | "zip"} Format */
 /** @typedef {{ files: string[], page: string, single: object | null }} Kit The site's `pack.json`: see `src/pack/kit.rs`. */
@@ -19,7 +19,7 @@
   const UNTITLED = "Lightcone";
   const TITLE = "title: ";
   const ENDINGS = { html: ".html", scorm: "-scorm.zip", zip: "-site.zip" };
-  /** How many sets of a problem set are offered: one for each week of a term. */
+  /** Number of variants offered for each problem set: one for each week of a term. */
   const SETS = 15;
   const BUILD = `?${document.querySelector("meta[name=lightcone-build]")?.getAttribute("content") ?? ""}`;
 
@@ -38,19 +38,22 @@
   /** @param {string} line */
   const isPart = (line) => line.startsWith("[");
 
-  /** The problem set that a further set repeats, or else the id itself: see `src/app/hand_in/sets.rs`. @param {string} id */
+  /**
+   * Strips the variant suffix from a problem set's id. Other ids are unchanged. See `src/app/hand_in/sets.rs`.
+   * @param {string} id
+   */
   const firstSet = (id) => id.replace(/^(practice-[a-z-]+)-set-([2-9]|[1-9]\d)$/, "$1");
 
-  /** The choice of how far a puzzle goes. @param {HTMLInputElement | undefined} box */
+  /** Returns the puzzle level selector in a checkbox's row. @param {HTMLInputElement | undefined} box */
   const levelsOf = (box) => box?.closest("li")?.querySelector("select");
 
-  /** Its option for a lesson. @param {HTMLInputElement | undefined} box @param {string} id */
+  /** Returns the level selector's option for lesson `id`. @param {HTMLInputElement | undefined} box @param {string} id */
   const levelOf = (box, id) => Array.from(levelsOf(box)?.options ?? []).find(({ value }) => value === id);
 
-  /** Whether a checkbox stands for a lesson. @param {HTMLInputElement} box @param {string} id */
+  /** Returns whether a checkbox represents lesson `id`. @param {HTMLInputElement} box @param {string} id */
   const standsFor = (box, id) => box.value === firstSet(id) || levelOf(box, id) !== undefined;
 
-  /** Gives a puzzle's row the minutes and links of a level. @param {HTMLOptionElement} level */
+  /** Selects a puzzle level, and updates the duration and links in its row. @param {HTMLOptionElement} level */
   function showLevel(level) {
     const row = level.closest("li");
     level.selected = true;
@@ -59,7 +62,8 @@
   }
 
   /**
-   * A file of the site, or nothing. Some servers answer with the page for any file that they lack.
+   * Fetches a site file, or returns `undefined` on failure. Unexpected HTML counts as a failure, because some servers
+   * return the index page for any missing file.
    * @param {string} name
    */
   async function fetchFile(name) {
@@ -70,9 +74,9 @@
   }
 
   /**
-   * Has the worker `packer` make a download.
+   * Builds a download in the `packer` worker.
    * @param {unknown[]} request
-   * @param {string} absent the reason if the worker does not start
+   * @param {string} absent the fallback error message if the worker does not start
    * @returns {Promise<Uint8Array<ArrayBuffer>>}
    */
   function packed(request, absent) {
@@ -126,7 +130,7 @@
       this.append(this.#formats, this.#status, this.#foot);
       this.parentElement?.addEventListener("change", ({ target }) => {
         const box = this.#boxes().find((box) => box === target || levelsOf(box) === target);
-        // Choosing how far a puzzle goes also ticks it.
+        // Choosing a puzzle's level also ticks its checkbox.
         if (box) this.#tick(box, box.checked || box !== target);
       });
       const ready = [.../** @type {NodeListOf<HTMLElement>} */ (this.parentElement?.querySelectorAll("button[data-course]") ?? [])];
@@ -143,7 +147,7 @@
     }
 
     /**
-     * Makes a ready course the draft. Asks first if that would discard the teacher's own work.
+     * Replaces the draft with a preset course. Asks first if that would discard the teacher's own work.
      * @param {string | undefined} list
      * @param {(string | undefined)[]} ready
      */
@@ -177,7 +181,7 @@
       return [.../** @type {NodeListOf<HTMLInputElement>} */ (this.parentElement?.querySelectorAll("input[data-term]") ?? [])];
     }
 
-    /** The id and text of each chosen lesson that is not built in. */
+    /** Returns the id and source of each selected custom lesson. */
     #ownLessons() {
       const own = [...this.querySelectorAll("data")].filter(({ value }) => this.#lines.includes(value));
       return own.map((lesson) => [lesson.value, lesson.textContent]);
@@ -233,13 +237,13 @@
     #row(line, place) {
       const term = isPart(line) ? line.slice(1, -1) : this.#term(line);
       const lesson = term ?? line;
-      /** @param {string} name @param {string} sign @param {number} [to] its new place; without one it is removed */
+      /** @param {string} name @param {string} sign @param {number} [to] the row's new index; omit to remove it */
       const control = (name, sign, to) => {
         const onclick = () => {
           this.#lines.splice(place, 1);
           if (to !== undefined) this.#lines.splice(to, 0, line);
           this.#changed();
-          // The rows are new, so the focus has to follow.
+          // The rows were recreated, so restore the focus.
           const row = this.#order.children[Math.min(to ?? place, this.#lines.length - 1)];
           const next = row?.querySelector(`.is-${name}:enabled`) ?? row?.querySelector("button:enabled") ?? this.#title;
           /** @type {HTMLElement} */ (next).focus();
@@ -278,7 +282,7 @@
       const obstacles = { link: noLink, html: this.#kit?.single === null ? "html-absent" : undefined, scorm: undefined, zip: undefined };
       /** @type {(Format | "link")[]} */
       const formats = ["link", "html", "scorm", "zip"];
-      // The buttons are kept, and with them the focus.
+      // Reuse the buttons to preserve the focus.
       formats.forEach((format, place) => {
         const onclick = () => (format === "link" ? this.#share() : this.#pack(format));
         const button = /** @type {HTMLButtonElement} */ (this.#formats.children[place] ?? this.#formats.appendChild(el("button", { onclick })));
@@ -321,16 +325,16 @@
     }
 
     /**
-     * The name and content of each file of the site, with those of the translation in use.
+     * Fetches the name and content of each site file, including those of the current translation.
      * @param {Format} format
      */
     async #site(format) {
       const { files: listed, page } = await this.#loadKit();
-      // Only a zip has the lessons' pages, and it works without them.
+      // Only the zip format includes the static lesson pages, and they are optional.
       const files = listed.filter((name) => !name.startsWith("learn/"));
       const pages = format === "zip" ? listed.filter((name) => name.startsWith("learn/")) : [];
       const language = document.documentElement.lang;
-      // A translation is added to a built site, so the site's list may lack it.
+      // Translations are added after the build, so their files may be missing from `pack.json`.
       const texts = language === "en" ? [] : ["words.txt", ...files.filter((name) => /^(?!editions\/|languages\/|words\/).*\.(md|txt)$/.test(name))];
       const translated = texts.map((name) => `languages/${language}/${name}`).filter((name) => !files.includes(name));
       const index = new TextEncoder().encode(page.replace(/<html lang="en"/, () => `<html lang="${language}"`));

@@ -1,4 +1,4 @@
-// Sends each button's command to the frame, and shows what the frame tells.
+// Sends each button's command to the frame, and displays the state that the frame reports.
 
 /**
  * A message from the frame: either `error` alone, or all other fields.
@@ -19,7 +19,7 @@ addEventListener("message", ({ source, origin, data }) => {
     error.textContent = told.error;
     return;
   }
-  // The frame takes commands from its first message on.
+  // The frame accepts commands once it has sent its first message.
   commands.disabled = false;
   frame.height = String(told.height);
   place.textContent = `${told.lesson}/${told.id}${told.done ? ": the lesson is done" : ""}`;

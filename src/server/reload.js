@@ -1,5 +1,5 @@
-// Reloads the page when the server has another version of the site than the one that the page came from.
-// It polls: an open connection for each tab would use up the six that a browser allows for one host.
+// Reloads the page when the server's version of the site differs from the loaded one.
+// Uses polling, because an open connection per tab would exhaust the browser's limit of six per host.
 {
   /** @type {string | undefined} */
   const version = document.currentScript?.dataset.version;

@@ -1,4 +1,4 @@
-/*! An address wins over whatever was open or remembered, and a reload comes back to what was on screen. */
+/*! Tests that the URL takes precedence over open or stored state, and that a reload restores the current screen. */
 
 import { code } from "./editor.mjs";
 import { BLANK, pageTest } from "./harness.mjs";
@@ -32,7 +32,7 @@ pageTest("#lab opens the debris, the shop outlasts a reload there, and another s
   await address(page, "#home/debris");
   for (const arrive of [() => lab(page).selectOption("shop"), () => page.reload()]) {
     await arrive();
-    // The lesson's text, which could bring another scene.
+    // Wait for the lesson to load, since it could switch to another scene.
     await page.locator(".panel.lesson #step-heading").waitFor({ state: "attached" });
     await eventually.equal(() => lab(page).inputValue(), "shop");
     await address(page, "#lab");
@@ -92,7 +92,7 @@ pageTest("the sandbox opens on its own text after a lesson's program", { guided:
 });
 
 /**
- * Keeps a lesson's file back until `release` is called.
+ * Delays the response for a lesson's file until `release` is called.
  * @param {import("playwright-core").BrowserContext} context
  * @param {string} id
  */

@@ -1,4 +1,4 @@
-// Fuses and outcomes on the page: a tip is dragged, in twins and on plain lanes, and the outcome follows.
+// Tests that dragging a timeout indicator (`fuse`) updates the outcome, in comparison runs and on plain lanes.
 import { BLANK, firstUnlessAll, pageTest } from "./harness.mjs";
 import { eventually } from "./waiting.mjs";
 
@@ -17,7 +17,7 @@ outcome: burn|burns = count "burned" at S; should be = 1
 `;
 
 /**
- * Drags the fuse's tip back by a share of the picture's length.
+ * Drags the timeout handle back by the fraction `share` of the picture's length.
  *
  * @param {import("playwright-core").Page} page
  * @param {number} share

@@ -1,4 +1,4 @@
-/*! A question whose answers are the cells of a table: on screen, by keys, and on paper. */
+/*! Tests questions whose answers are table cells: display, keyboard input and printing. */
 
 import { pageTest } from "./harness.mjs";
 import { button, eventually } from "./words.mjs";

@@ -1,4 +1,4 @@
-/*! Beats on the page, on the manual's example: by taps, by a lecturer's keys, and on paper. */
+/*! Tests beats (a step's introductory sequence) with the manual's example: taps, lecture keys and printing. */
 
 import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
@@ -42,7 +42,7 @@ for (const viewport of firstUnlessAll([{ width: 390, height: 844 }, { width: 144
 pageTest("a double click ends with the beats, and a fix's lines leave the picture free", { guided: true, beats: true, hash: "#crdts/late-count", viewport: { width: 390, height: 844 } }, async ({ page }) => {
   const last = page.locator(".beat-dots > .is-shown:last-child");
   while (!(await last.count())) await page.locator(".beat-next").click();
-  // The step's own Next takes this place.
+  // The step's own Next button appears at the same position after the first click.
   await page.locator(".beat-next").dblclick({ delay: 100 });
   await page.getByRole("heading", { name: /Fix the merge/ }).waitFor();
   const [picture, lines] = [await page.locator(".pic").boundingBox(), await page.locator(".offers").boundingBox()];

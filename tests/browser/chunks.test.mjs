@@ -1,4 +1,4 @@
-/*! The split release page: what each screen loads, and a chunk that is slow, missing, or of an older deployment. */
+/*! Tests code splitting in the release build: what each screen loads, and slow, missing or outdated chunks. */
 
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
@@ -16,7 +16,7 @@ const chunksOf = (point) => FILES.filter((name) => name.startsWith("chunk-") && 
 const card = (page) => page.locator(".loading-card");
 const drawn = (page) => page.locator(".sketch :is(.event, .arrow) title").allTextContents();
 
-/** Keeps back the answers to a pattern until the result is called. */
+/** Delays responses to requests that match `pattern` until the returned function is called. */
 async function hold(context, pattern) {
   let release;
   const released = new Promise((done) => (release = done));
@@ -48,7 +48,7 @@ pageTest("an address asks for all its modules before the main one has come, and 
     const asked = [];
     const note = (request) => asked.push(new URL(request.url()).pathname.split("/").at(-1));
     page.on("request", note);
-    // The loader fetches the rest only when the browser is idle.
+    // Disable prefetching, which the loader starts from an idle callback.
     await page.addInitScript(() => (globalThis.requestIdleCallback = () => {}));
     const release = await hold(context, MAIN);
     await page.goto(new URL(`/course/week-3/lightcone/${hash}`, url).href, { waitUntil: "commit" });
@@ -94,7 +94,7 @@ pageTest("a chunk that fails is tried again, and nothing is lost", { ...VISITOR,
   await section(page, "Course").click();
   await eventually.match(() => card(page).innerText(), /^Could not load the lessons and the Lab\. .* 503 /);
   await context.unroute(ONLY_SESSION);
-  // Some servers answer with the page for any file that they lack.
+  // Some servers return the index page for any missing file.
   await context.route(ONLY_SESSION, (route) => route.fulfill({ contentType: "text/html", body: "<!doctype html>" }));
   await button(page, "Try again").click();
   await eventually.match(() => card(page).innerText(), /incomplete or damaged/);

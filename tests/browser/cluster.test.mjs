@@ -1,4 +1,4 @@
-/*! The free cluster and a goal with hand controls, by mouse, finger and keys. */
+/*! Tests the free-play Raft cluster and a goal with manual controls, using mouse, touch and keyboard. */
 
 import assert from "node:assert/strict";
 import { handControls, perform } from "./hand.mjs";
@@ -71,7 +71,7 @@ for (const [width, height, pointer] of [[1440, 900, MOUSE], [390, 844, FINGER]])
     await page.getByRole("heading", { name: "Raft cluster" }).waitFor();
     await row(page, overwritten).waitFor();
 
-    // An act at an earlier instant replaces what followed.
+    // Intervening at an earlier time discards the later acts.
     await hand.goTo(0.19);
     await tap(large(page, "Crash leader"));
     await row(page, /^Vega: crashed/).waitFor();

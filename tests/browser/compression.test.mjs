@@ -1,4 +1,4 @@
-/*! The `.br` and `.gz` copies of the release page hold the same bytes, and the page runs from them. */
+/*! Tests that the release build's `.br` and `.gz` files match the originals, and that the page runs from them. */
 
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
@@ -8,7 +8,7 @@ import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { ALL, BLANK, DIST, pageTest } from "./harness.mjs";
 import { MOUNT, serve } from "./serve.mjs";
 
-/** All files below a folder. */
+/** Lists the files in a folder recursively. */
 const filesIn = (folder) =>
   readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
     entry.isDirectory() ? filesIn(join(folder, entry.name)) : [join(folder, entry.name)],
@@ -38,7 +38,7 @@ if (ALL) test("the server sends the best copy that the client accepts", async (t
 pageTest("the page starts from its brotli copies", { ...BLANK, fresh: true }, async ({ context, t }) => {
   const server = await serve(DIST, { compresses: true });
   t.after(server.close);
-  // A new profile: the harness's own refuses every other origin.
+  // Use a new browser context, because the harness's context blocks other origins.
   const page = await context.browser().newPage();
   const module = page.waitForResponse(/\/lightcone-[0-9a-f]+\.wasm/);
   await page.goto(server.origin + MOUNT);

@@ -1,4 +1,4 @@
-/*! The Lab's first scene by mouse, finger and keys. `tests/system/debris.rs` has its rules and sentences. */
+/*! Tests the Lab's first scene with mouse, touch and keyboard. `tests/system/debris.rs` tests its rules and captions. */
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -13,7 +13,7 @@ const PHONE = { ...LAPTOP, viewport: { width: 390, height: 664 }, touch: true, c
 const says = (page, pattern) => eventually.match(() => page.locator(".debris-caption").innerText(), pattern);
 const ticks = (page) => page.locator(".debris-tick:not([hidden])").count();
 
-/** The point of a lane at an instant, in seconds. */
+/** Returns the screen position on a lane at time `at`, in seconds. */
 const point = (page, lane, at) =>
   page.evaluate(([lane, at]) => {
     const box = document.querySelectorAll(".debris-sheet .lane line")[lane].getBoundingClientRect();
@@ -23,7 +23,7 @@ const point = (page, lane, at) =>
 pageTest("a flip shrinks the cone, a drag saves Draco, and both outlast a reload", { ...LAPTOP, reducedMotion: "no-preference" }, async ({ page, expectAccessible }) => {
   const cone = () => page.evaluate(() => document.querySelector(".debris-sheet .cone path").getAttribute("d"));
   const whole = await cone();
-  // The test sets the animation's clock, so that a slow machine cannot skip its middle.
+  // Control the animation clock, so that a slow machine cannot skip the intermediate frame.
   await page.evaluate(() => {
     const start = performance.now();
     performance.now = () => start + (globalThis.passed ?? 0);

@@ -1,4 +1,4 @@
-/*! The debugger's wiring and layout: its buttons and keys, the marks in the editor, and that the editor stays in sight. */
+/*! Tests the debugger's buttons, shortcuts and line highlighting, and that the editor stays visible. */
 
 import { readFileSync } from "node:fs";
 import { code } from "./editor.mjs";
@@ -14,10 +14,10 @@ const [, COUNTER] = /^```program\n([^]*?)^```$/m.exec(readFileSync(new URL("../.
 const panel = (page) => page.getByRole("region", { name: "Debugger" });
 /** @param {Page} page @param {RegExp} words */
 const shows = (page, words) => eventually.match(() => panel(page).innerText(), words);
-/** Which of the two branches of `message` are tinted. @param {Page} page */
+/** Returns which of the two branches of `message` are highlighted as executed. @param {Page} page */
 const branches = async (page) => (await code(page).lines("ran")).filter((line) => line === 22 || line === 24);
 
-/** Waits until the picture, the panel and a tinted line are all in the window, and uncovered. @param {Page} page */
+/** Waits until the picture, the panel and an executed line are all visible and unobscured. @param {Page} page */
 async function expectInSight(page) {
   const isAnyOnTop = (elements) =>
     elements.some((element) => {

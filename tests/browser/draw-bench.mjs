@@ -1,4 +1,4 @@
-/*! Measures Draw: from a move of the pointer to the rendered frame, while an event is dragged with its cones and vector stamps.
+/*! Measures Draw's latency from pointer move to rendered frame, while dragging an event with cones and vector timestamps shown.
  *
  *     node draw-bench.mjs FOLDER
  */
@@ -9,13 +9,16 @@ import { grid } from "./sketch.mjs";
 
 const MOVES = 60;
 
-/** A figure of so many events: two on P, with room between them, and then messages in a ring. */
+/** Returns the source of a figure with `events` events: two spaced apart on P, then messages in a ring. */
 function figure(events) {
   const message = (_, nth) => `${"PQR"[nth % 3]} -> ${"QRP"[nth % 3]}`;
   return ["# view: vector", "lanes P, Q, R", "P [a]", "wait 3", "P [b]", ...Array.from({ length: events / 2 - 1 }, message)].join("\n");
 }
 
-/** Runs in the page. Chromium delivers a move at the start of a frame, so the time has no wait for the display. */
+/**
+ * Installs the timing hooks in the page. Chromium delivers pointer moves at the start of a frame, so the measurement
+ * excludes waiting for the display.
+ */
 function instrument(source) {
   localStorage["lightcone-figure"] = source;
   globalThis.moves = [];

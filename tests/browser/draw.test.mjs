@@ -1,4 +1,4 @@
-/*! Draw: editing by mouse, touch and keys, its exports and its address. */
+/*! Tests Draw: editing with mouse, touch and keyboard, exports and URLs. */
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
@@ -50,7 +50,7 @@ for (const [device, options] of [[mouse, DRAW], [finger, PHONE]]) {
     await shows(page, ...message, "b on R, 1 0 1", "<z> on Q, 0 1 0");
     await page.locator("#boot").waitFor({ state: "detached" });
     for (const [lane, column, action] of [[0.4, 2, "Lose"], [0, 1, "Crash"], [0, 2, "Restart"]]) {
-      // A label spreads a phone's columns.
+      // Measure the grid again, because a label widens the columns on a phone.
       await tap((await grid(page))(lane, column));
       await button(page, action).click();
       await button(page, action).waitFor({ state: "hidden" });
@@ -175,7 +175,7 @@ pageTest("the view has an address, and the browser's Back and Leave Draw leave i
   await until(() => /#thruster\/retry$/.test(page.url()), "the lesson's address is back");
 });
 
-/** Pastes a text outside all fields, or drops it as a file of this name. */
+/** Pastes `text` outside any input field or, if `name` is given, drops it as a file with that name. */
 function give(page, text, name) {
   return page.evaluate(([text, name]) => {
     const data = new DataTransfer();

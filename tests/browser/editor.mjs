@@ -1,9 +1,9 @@
-/*! Reading and typing the text in the page's code editor. */
+/*! Helpers for reading from and typing into the page's code editor. */
 
 /** @typedef {import("playwright-core").Page | import("playwright-core").Locator} Scope */
 
 /**
- * The editor in a page, or in a part of one. Every call waits until CodeMirror has taken the plain field's place.
+ * Returns a driver for the editor within `scope`. Every method waits until CodeMirror has replaced the `textarea`.
  *
  * @param {Scope} scope
  */
@@ -26,12 +26,12 @@ export function code(scope) {
     }, [anchor, head]);
   };
   return {
-    /** The element with the role `textbox`. It holds only the lines in sight, and some around them. */
+    /** The element with the role `textbox`. It contains only the lines in or near the viewport. */
     box,
     select,
-    /** Replaces the selection. Unlike keys, it closes no bracket and indents nothing. */
+    /** Replaces the selection. Unlike typing, this does not close brackets or indent. */
     paste,
-    /** The whole text. */
+    /** Returns the whole text. */
     text: () => box.evaluate((box) => box.getRootNode().host.view.state.doc.toString()),
     /** Replaces the whole text. @param {string} text */
     fill: (text) => select(0).then(() => paste(text)),
@@ -39,13 +39,13 @@ export function code(scope) {
     press: (key) => box.press(key),
     /** Presses a key for each character. @param {string} keys */
     type: (keys) => box.pressSequentially(keys),
-    /** The numbers of the drawn lines with a mark. @param {"marked" | "failed" | "ran"} mark */
+    /** Returns the numbers of the rendered lines that have class `mark`. @param {"marked" | "failed" | "ran"} mark */
     lines: (mark) =>
       box.evaluate((box, mark) => {
         const { view } = box.getRootNode().host;
         return [...box.querySelectorAll(`.${mark}`)].map((line) => view.state.doc.lineAt(view.posAtDOM(line)).number);
       }, mark),
-    /** The words that are underlined as mistakes. */
+    /** Returns the words that are underlined as errors. */
     wrong: () => box.locator(".cm-lintRange-error").allTextContents(),
   };
 }

@@ -1,4 +1,4 @@
-/*! The code editor: its keys, completion, the reference, the divider, and the plain field of a page without it. */
+/*! Tests the code editor: key bindings, completion, the reference panel, the divider and the `textarea` fallback. */
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -169,7 +169,7 @@ pageTest("the plain field works without the script, which takes over text and ca
   await says(page, "greeted twice");
   await button(page, "New").click();
   await eventually.equal(() => field.inputValue(), SKELETON);
-  // A Mac has another key for the start of a plain field.
+  // Set the caret directly, because the shortcut for the start of a `textarea` differs on a Mac.
   await field.focus();
   await field.evaluate((it) => it.setSelectionRange(0, 0));
   await page.keyboard.type("// a");
@@ -179,7 +179,7 @@ pageTest("the plain field works without the script, which takes over text and ca
   await holds(page, `// ab${SKELETON}`);
 });
 
-/** A promise with its `resolve`. */
+/** Returns a promise and its `resolve` function. */
 function deferred() {
   let resolve;
   return { promise: new Promise((done) => (resolve = done)), resolve };

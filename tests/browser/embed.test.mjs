@@ -1,6 +1,6 @@
-/*! Every screen in a host page of another site, which scrolls. The frame and the script are those of the manual.
+/*! Tests every screen embedded in a scrolling cross-origin host page, using the manual's iframe and resize script.
  *
- * The tests share one page, and change the frame's fragment. The full size adds two steps of every lesson, on a second page.
+ * The tests share one page and change the frame's fragment. A full run adds two steps of every lesson, on a second page.
  */
 
 import assert from "node:assert/strict";
@@ -20,7 +20,7 @@ const [FRAME, SCRIPT] = [/^<iframe[^]*?<\/iframe>$/m, /^<script>[^]*?<\/script>$
 
 const [PHONE, WIDE] = [{ width: 390, height: 844 }, { width: 792, height: 844 }];
 
-/** Where the frame starts in the host page: at first only its edge is in sight. */
+/** Offset of the frame from the top of the host page, in pixels. Initially only its edge is visible. */
 const ABOVE = 800;
 
 /** Each layout's address, its `screen`, and its main button. */
@@ -34,7 +34,10 @@ const SCREENS = [
   ["challenge-register/solve", "lesson", "Submit"],
 ];
 
-/** An instrument, a chart, a board, a table of searches, a program to read and to mend, hand controls, and a problem to draw. */
+/**
+ * Further layouts: an instrument, a chart, a board, a table of searches, programs to read and to fix, manual controls, and
+ * a drawing problem.
+ */
 const MORE_SCREENS = [
   ...["audit/noon", "circuit/utilisation", "models/table", "raft-bugs/board", "chain/failover", "crdts/merge", "constellation/crash"].map((step) => [step, "lesson", "Next"]),
   ["practice/construct/1", "practice", "Check"],
@@ -68,7 +71,7 @@ function hostTest(name, body, sharedTest = withReleased) {
   });
 }
 
-/** The frame's last message. @param {Host} host */
+/** Returns the frame's last message. @param {Host} host */
 const told = ({ page }) => page.evaluate(() => globalThis.told);
 
 /** @param {Host} host */
@@ -77,13 +80,17 @@ const scrolled = ({ page }) => page.evaluate(() => scrollY);
 /** @param {Host} host @param {number} top */
 const scroll = ({ page }, top) => page.evaluate((top) => scrollTo(0, top), top);
 
-/** Gives the frame a height that the script cannot change, or with none hands it back to the script. @param {Host} host @param {number} [height] */
+/**
+ * Forces the frame's height. Without `height`, returns control to the resize script.
+ * @param {Host} host
+ * @param {number} [height]
+ */
 async function fix({ page, frame }, height) {
   await page.evaluate((css) => (document.getElementById("fixed").textContent = css), height ? `iframe { height: ${height}px !important }` : "");
   if (height) await eventually.equal(() => frame.evaluate(() => innerHeight), height);
 }
 
-/** Goes to an address, and waits for its message and its picture. @param {Host} host @param {string} address */
+/** Navigates the frame to `address`, and waits for its message and picture. @param {Host} host @param {string} address */
 async function open(host, address) {
   await host.frame.evaluate((address) => location.replace(`#${address}`), address);
   const place = ({ screen, lesson, id, problem, puzzle }) => (screen === "lesson" ? `${lesson}/${id}` : [screen, problem, puzzle].filter(Boolean).join("/"));
@@ -92,7 +99,11 @@ async function open(host, address) {
   await settled(host.frame);
 }
 
-/** What is wrong with the layout: a picture too low to read, a main button out of sight, or a page too wide. @param {Host} host @param {string} name */
+/**
+ * Returns the layout problems: a picture too short to read, a hidden main button, or horizontal overflow.
+ * @param {Host} host
+ * @param {string} name
+ */
 async function faults({ page, frame }, name) {
   const least = name === "Play" ? 110 : 220;
   const found = await button(frame, name).evaluate((main, [pictures, least]) => {
@@ -107,7 +118,11 @@ async function faults({ page, frame }, name) {
   return [...found, await page.evaluate(() => document.documentElement.scrollWidth > innerWidth && "the host scrolls sideways")].filter(Boolean);
 }
 
-/** Lets the script shrink a frame that is far too high, until it has the height that it asks for. @param {Host} host @param {string} what */
+/**
+ * Makes the frame far too tall, then waits for the resize script to shrink it to the height that it requests.
+ * @param {Host} host
+ * @param {string} what
+ */
 async function follow(host, what) {
   const { page, frame } = host;
   await fix(host, 2500);
@@ -121,7 +136,7 @@ async function follow(host, what) {
   await eventually.equal(gap, 0, `${what} settles`);
 }
 
-/** What scrolls up and down inside the frame, but for an editor. @param {Host} host */
+/** Lists the elements in the frame that scroll vertically, excluding editors. @param {Host} host */
 const scrolling = ({ frame }) =>
   frame.evaluate(() =>
     [...document.querySelectorAll("html, .say, .step, .program, .step-problem, .board-place, .sketch")]
@@ -130,15 +145,16 @@ const scrolling = ({ frame }) =>
   );
 
 /**
- * Moves a finger from the middle of an element. The events carry their own times, so that a busy machine makes no rest of a swipe.
+ * Performs a touch drag from an element's centre. The events have explicit timestamps, so that a busy machine cannot turn
+ * a swipe into a long press.
  *
  * @param {Host} host @param {import("playwright-core").Locator} from @param {[number, number]} by
  * @param {number} rest Seconds before the finger moves.
  */
 async function slide({ frame, touch }, from, [across, down], rest = 0) {
-  // The times lie two seconds back, and the page would read any before its own start as 0.
+  // The timestamps are two seconds in the past, and any from before the page loaded would be clamped to 0.
   await frame.waitForFunction(() => performance.now() > 2500);
-  // An element that is just being drawn anew has no box.
+  // An element has no bounding box while it is being re-rendered.
   let box;
   await eventually.equal(async () => (box = await from.boundingBox()) !== null, true);
   const [{ x, y, width, height }, start] = [box, Date.now() / 1000 - 2];
@@ -150,11 +166,16 @@ async function slide({ frame, touch }, from, [across, down], rest = 0) {
     });
   await send("touchStart", 0, 0);
   for (const share of [0.25, 0.5, 1]) await send("touchMove", rest + share / 10, share);
-  // It stops before it lifts, so the page does not roll on.
+  // Pause before lifting the finger to avoid momentum scrolling.
   await send("touchEnd", rest + 1);
 }
 
-/** Swipes up from an element: the host scrolls, and the frame shows what it showed. @param {Host} host @param {import("playwright-core").Locator} from @param {string} what */
+/**
+ * Swipes up from an element, and asserts that the host scrolls while the frame's content is unchanged.
+ * @param {Host} host
+ * @param {import("playwright-core").Locator} from
+ * @param {string} what
+ */
 async function swipe(host, from, what) {
   const state = () => host.frame.evaluate(() => [location.hash, document.querySelector(".guided-stage, main:not(.guided-main)").textContent, document.querySelector(".sketch-picture")?.innerHTML]);
   await scroll(host, ABOVE);
@@ -199,7 +220,7 @@ hostTest("in a framed figure a click selects, a swipe scrolls, and a finger drag
 
   // Most of the figure is below the window's edge.
   await scroll(host, 200);
-  // Undo draws the figure anew, and an event that is replaced has no box.
+  // Undo re-renders the figure, and a replaced element has no bounding box.
   let box;
   await eventually.equal(async () => (box = await event.boundingBox()) !== null, true);
   const { x, y, width, height } = box;
@@ -227,7 +248,7 @@ for (const [address, screen, main] of ALL ? [...SCREENS, ...MORE_SCREENS] : SCRE
     }
     await swipe(host, host.frame.locator(PICTURES).filter({ visible: true }).first(), address);
     if (screen === "play") {
-      // A tap at the same place loses a message, which brings this button.
+      // Unlike the swipe, a tap at the same position drops a message, which reveals the Defend button.
       await host.frame.locator(".play-world").tap();
       await host.frame.getByRole("button", { name: /^Defend the shop/ }).waitFor();
     } else if (screen === "sandbox") {

@@ -1,4 +1,4 @@
-/*! A won puzzle in a low frame, and its challenge. `tests/system/endings.rs` has the laws of the picture. */
+/*! Tests a solved puzzle in a short frame, and sharing it. `tests/system/endings.rs` tests the picture's invariants. */
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";

@@ -1,4 +1,4 @@
-/*! The mock exam, the exam for the room, and the ways into Practice. `tests/system/exam.rs` has addresses, marks and search terms. */
+/*! Tests mock exams, printed exams and links to Practice. `tests/system/exam.rs` tests URLs, marking and search terms. */
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";

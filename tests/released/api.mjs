@@ -17,13 +17,13 @@ const PRELUDE = new Set(
 const FOREIGN = { alloc: "std", core: "std", std: "std", serde_core: "serde", serde_json: "serde_json" };
 /** Traits that the compiler implements and no program relies on. */
 const IGNORED = /^(Freeze|RefUnwindSafe|StructuralPartialEq|TrivialClone|Unpin|UnsafeUnpin|UnwindSafe)$/;
-/** Checks in one generated file, which keeps it below the limit for the length of a source file. */
+/** Maximum number of checks per generated file, to stay below the source file length limit. */
 const MAX_LINES = 500;
 
 const { all: exported, preferred } = readFacade(process.argv[2], { withHidden: true });
 const paths = exported.map((it) => it.path);
 
-/** Thrown for a type that a user of `lightcone` cannot write down. */
+/** Thrown for a type that a user of `lightcone` cannot name. */
 class Unnameable extends Error {}
 function orElse(render, fallback) {
   try {
@@ -118,7 +118,7 @@ class Printer {
     }
   }
 
-  /** The parameter list and the `where` clause of several sets of generics, such as an impl's and its method's. */
+  /** Renders the combined parameter list and `where` clause of several sets of generics, such as an impl's and a method's. */
   generics(sets, extra = []) {
     const param = ({ name, kind }) => {
       if (kind.const) return `const ${name}: ${this.type(kind.const.type)}`;
@@ -133,12 +133,12 @@ class Printer {
     return [angled(params), predicates.length ? ` where ${predicates.join(", ")}` : ""];
   }
 
-  /** A function with the released signature that forwards to `path`. It also fixes lifetimes and constness. */
+  /** Renders a function with the released signature that forwards to `path`. This also checks lifetimes and constness. */
   forward(path, { sig, generics, header }, outer = [], extra = []) {
     const [params, where] = this.generics([...outer, generics], extra);
     const names = sig.inputs.map((_, at) => String.fromCharCode(97 + at));
     const inputs = sig.inputs.map(([, type], at) => `${names[at]}: ${this.type(type)}`);
-    // A method's elided output lifetime is that of `self`; a free function has to say so.
+    // A method's elided output lifetime is that of `self`; a free function must make it explicit.
     const receiver = sig.inputs[0]?.[0] === "self" && sig.inputs[0][1].borrowed_ref;
     let output = this.output(sig.output);
     let all = params;
@@ -154,7 +154,7 @@ class Printer {
   }
 }
 
-/** A pattern that binds the public fields, and a statement that fixes their types. */
+/** Renders a pattern that binds the public fields, and a statement that checks their types. */
 function destructure(printer, path, item) {
   const [kind, it] = tagged(tagged(item.inner)[1].kind);
   if (kind === "unit" || (kind === "plain" && !it)) return [path, ""];
@@ -206,7 +206,7 @@ function traitsOf(crate, item, path, impls) {
   return traits.length ? withStatic(`fn traits() where ${printer.self}: ${traits.join(" + ")} {}`) : "";
 }
 
-/** The checks of a struct or an enum: its shape and traits, then each method and associated constant. */
+/** Yields the checks for a struct or enum: its shape and traits, then each method and associated constant. */
 function* checksOfType(crate, item, path) {
   const all = tagged(item.inner)[1].impls.map((id) => crate.index[id].inner.impl);
   const impls = all.filter((it) => !it.blanket_impl && !it.is_negative);
@@ -226,7 +226,7 @@ function* checksOfType(crate, item, path) {
   }
 }
 
-/** The checks of a trait: a call of each method, and an impl with only the items that are required. */
+/** Yields the checks for a trait: a call to each method, and an impl with only the required items. */
 function* checksOfTrait(crate, path, trait) {
   const items = trait.items.map((id) => crate.index[id]);
   const full = path + angled(trait.generics.params.map((it) => it.name));
@@ -264,7 +264,7 @@ function* checksOf({ crate, item, path: segments }) {
   }
 }
 
-/** One `use` for each module, with every name in it. */
+/** Renders one `use` declaration per module, importing every name that it exports. */
 function imports(layer) {
   const byModule = new Map();
   for (const path of paths.filter((it) => it[0] === layer && it.length > 1)) {

@@ -6,7 +6,7 @@ import { join } from "node:path";
 /** Ids differ between crates, so an item is identified by its kind and the path of its definition. */
 export const keyOf = (crate, id) => `${crate.paths[id]?.kind} ${crate.paths[id]?.path.join("::")}`;
 
-/** The name and the content of a variant of one of rustdoc's enums. */
+/** Splits a rustdoc enum value into its variant name and payload. */
 export const tagged = (value) => (typeof value === "string" ? [value] : Object.entries(value)[0]);
 
 const hasDoc = (item, word) => item.attrs.some(({ other }) => new RegExp(`^#\\[doc\\(.*\\b${word}\\b`).test(other));
@@ -16,10 +16,10 @@ export const isHidden = (item) => hasDoc(item, "hidden");
 
 const NAMESPACES = { constant: "value", function: "value", static: "value", macro: "macro" };
 
-/** A name in a module shadows that of a glob only within its namespace. */
+/** Returns a name qualified by its namespace, since a local name shadows a glob import only within one namespace. */
 const slotOf = ({ name, item }) => `${NAMESPACES[tagged(item.inner)[0]] ?? "type"} ${name}`;
 
-/** Current names come before deprecated ones, then short paths before long ones, then the alphabet decides. */
+/** Returns whether `one` is the better path: non-deprecated first, then shorter, then alphabetically earlier. */
 function isPreferred(one, other) {
   const order = one.isDeprecated - other.isDeprecated || one.path.length - other.path.length;
   return order ? order < 0 : one.path.join() < other.path.join();
@@ -30,12 +30,12 @@ function isPreferred(one, other) {
  * @property {object} crate the JSON of the package that defines the item
  * @property {object} item
  * @property {string[]} path without `lightcone`
- * @property {boolean} isDeprecated whether any segment of the path is
+ * @property {boolean} isDeprecated whether any segment of the path is deprecated
  */
 
 /**
  * @param {string} directory holds a JSON file for each package, with hidden items
- * @param {{ withHidden: boolean }} options whether paths through `#[doc(hidden)]` count
+ * @param {{ withHidden: boolean }} options whether to include paths through `#[doc(hidden)]` items
  * @returns {{ all: Export[], preferred: Map<string, Export> }} every path, and one path for each item by its key
  */
 export function readFacade(directory, { withHidden }) {

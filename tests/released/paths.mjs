@@ -1,12 +1,13 @@
-// Prints the paths of the crate `lightcone` that are not `#[doc(hidden)]`, one a line and sorted. Methods, fields and variants
-// stand under one path of their type. `xtask/src/checks/facade.rs` compares them with the golden list.
+// Prints the paths of the crate `lightcone` that are not `#[doc(hidden)]`, sorted and one per line. Methods, fields and
+// variants are listed only under their type's preferred path. `xtask/src/checks/facade.rs` compares the output with the
+// golden list.
 //
 //     node tests/released/paths.mjs DIRECTORY_WITH_THE_JSON
 
 import process from "node:process";
 import { isHidden, readFacade, tagged } from "./facade.mjs";
 
-/** The paths of an item's fields, variants and associated items. */
+/** Yields the paths of an item's fields, variants and associated items. */
 function* membersOf(crate, item, path) {
   const visible = (ids) => (ids ?? []).map((id) => crate.index[id]).filter((it) => it && !isHidden(it));
   const [kind, it] = tagged(item.inner);

@@ -1,8 +1,8 @@
 /**
- * @file Completion after `.` and `::`, from the text's own types and from the sandbox's reference.
+ * @file Code completion after `.` and `::`, based on the program's own types and the sandbox's API reference.
  *
- * A table of the reference whose first heading is a name in backticks, such as `net`, lists that name's members: each piece of
- * code in its first column is one, and the second column says what it does.
+ * A reference table whose first heading is a name in backticks, such as `net`, lists that name's members. Each code span
+ * in the first column is a member, and the second column describes it.
  */
 
 import { acceptCompletion, autocompletion } from "@codemirror/autocomplete";
@@ -14,7 +14,7 @@ import { keymap } from "@codemirror/view";
 /** @typedef {import("@lezer/common").SyntaxNode} SyntaxNode */
 
 /**
- * @param {DOMStringMap} data Its `reference` is in Markdown, and is missing in an exercise. Its `types` are those of a workload.
+ * @param {DOMStringMap} data `reference` is Markdown, and is absent in an exercise. `types` holds a workload's types.
  * @returns {import("@codemirror/state").Extension}
  */
 export function completion(data) {
@@ -33,23 +33,23 @@ function complete(context, reference, types) {
   if (!typed || /Comment|String/.test(syntaxTree(state).resolveInner(pos, -1).name)) return null;
   const [owner, ...fields] = typed.text.split(/::|\./);
   const from = pos - (fields.pop() ?? "").length;
-  // The unfinished expression is blanked out, so that the parser does not take what follows for a part of it.
+  // Blank out the unfinished expression, so that the parser does not treat the following code as part of it.
   const items = new Items(`${types}\n${state.sliceDoc(0, typed.from)}${" ".repeat(typed.text.length)}${state.sliceDoc(pos)}`);
   const type = owner.toLowerCase() === "self" ? items.implementedAt(types.length + 1 + pos) : owner;
   const own = typed.text.includes("::")
     ? [...items.variants(type), ...items.functions(type, false)]
     : items.members(fields.reduce((type, field) => items.typeOf(type, field), type));
   const options = own.length || fields.length ? own : listed(reference, owner, types !== "");
-  // In the order of their source, as long as they match equally well.
+  // Options that match equally well stay in source order.
   return { from, options: options.map((option, nth) => ({ ...option, sortText: String(nth).padStart(4, "0") })), validFor: /^\w*$/ };
 }
 
 /**
- * The members of a name in the reference.
+ * Returns the members that the reference lists for `owner`.
  *
  * @param {string} reference
  * @param {string} owner
- * @param {boolean} hasWorkload Whether the tables count whose second heading names a workload.
+ * @param {boolean} hasWorkload Whether to include tables whose second heading mentions a workload.
  * @returns {Completion[]}
  */
 function listed(reference, owner, hasWorkload) {
@@ -61,7 +61,7 @@ function listed(reference, owner, hasWorkload) {
   });
 }
 
-/** The structs, enums and `impl` blocks at the top level of a text. */
+/** The top-level structs, enums and `impl` blocks of a Rust program. */
 class Items {
   /** @param {string} text */
   constructor(text) {
@@ -76,7 +76,7 @@ class Items {
   }
 
   /**
-   * The name of the type that an item declares or implements, without its parameters.
+   * Returns the name of the type that an item declares or implements, without generic parameters.
    *
    * @param {SyntaxNode} item
    */
@@ -92,7 +92,7 @@ class Items {
   }
 
   /**
-   * What stands in the braces of a type's items of one kind.
+   * Returns the `part` nodes in the bodies of a type's `kind` items, such as the variants of an enum.
    *
    * @param {string} type
    * @param {string} kind
@@ -105,7 +105,7 @@ class Items {
 
   /**
    * @param {SyntaxNode | null} name
-   * @param {number} end Where the details behind the name end.
+   * @param {number} end End offset of the detail text that follows the name.
    * @returns {Completion}
    */
   option(name, end) {
@@ -150,7 +150,7 @@ class Items {
 }
 
 /**
- * A node's children. One with attributes, such as `#[derive(Clone)]`, stands without them.
+ * Returns a node's children, stripped of attributes such as `#[derive(Clone)]`.
  *
  * @param {SyntaxNode | null} parent
  */

@@ -1,21 +1,24 @@
 /**
- * @file `code-editor`: CodeMirror in place of the `textarea` that the element holds. `src/web/kit/code_field.rs` is the other side.
+ * @file The `code-editor` element, which shows CodeMirror in place of its child `textarea`. Its Rust counterpart is
+ * `src/web/kit/code_field.rs`.
  *
- * The `textarea` keeps the text. The page sets its value and sends it `change`; an edit sets its value and sends it `input`.
+ * The `textarea` holds the source code. The page sets its value and dispatches `change` on it; an edit in CodeMirror sets
+ * its value and dispatches `input`.
  * Ctrl+Enter sends `run` to the element. Lines and columns count from 1.
  *
  * | Attribute | Holds |
  * |---|---|
- * | `data-mistakes` | JSON: the places that are wrong |
- * | `data-marked` | JSON: the first and last lines of what is highlighted |
- * | `data-plain` | nothing; with it the text is not treated as Rust |
+ * | `data-mistakes` | JSON: errors with their source locations |
+ * | `data-marked` | JSON: the first and last line of each highlighted range |
+ * | `data-plain` | no value; if present, the text is not treated as Rust |
  * | `data-ran` | JSON: the `lines` that ran, and their `skipped` parts; if any ran, the rest is dimmed |
  * | `data-scroll` | JSON: the lines to scroll to, each time that it is set |
  * | `data-reference` | Markdown, whose tables give completions |
- * | `data-types` | the types that a workload appends to the text, which give completions too |
- * | `data-words` | the editor's texts, as lines of `name: text` |
+ * | `data-types` | the types that a workload appends to the program, also used for completion |
+ * | `data-words` | the editor's UI strings, as lines of `name: text` |
  *
- * CodeMirror stands in a shadow root, where it adopts its style sheet. The content policy would block its `style` element.
+ * CodeMirror is mounted in a shadow root, where it uses an adopted style sheet. Elsewhere it would add a `style` element,
+ * which the Content Security Policy blocks.
  */
 
 import { indentLess, indentMore } from "@codemirror/commands";
@@ -26,14 +29,14 @@ import { completion } from "./completion.js";
 import { markLines, markMistakes, markRun, scrollToLines } from "./marks.js";
 import { setup } from "./setup.js";
 
-/** The element. */
+/** The `code-editor` custom element. */
 export class CodeEditor extends HTMLElement {
   static observedAttributes = ["data-mistakes", "data-marked", "data-ran", "data-scroll"];
 
   /** @type {EditorView | undefined} */
   view;
 
-  /** Whether Tab indents. It does not before the editor is used, or after Escape, so that the keyboard can pass it. */
+  /** Whether Tab indents. False until the editor is used and after Escape, so that keyboard users can tab past it. */
   #indents = false;
 
   constructor() {
@@ -42,7 +45,7 @@ export class CodeEditor extends HTMLElement {
     this.addEventListener("keydown", (event) => {
       if (event.key !== "Escape" || !(this.#indents || event.defaultPrevented)) return;
       this.#indents = false;
-      // Only the next one closes the dialog around the editor.
+      // Consume this Escape, so that only a second one closes the enclosing dialog.
       event.preventDefault();
     });
   }
@@ -53,7 +56,7 @@ export class CodeEditor extends HTMLElement {
 
   connectedCallback() {
     const field = this.#field;
-    // The script may arrive while the learner types.
+    // This script may load while the learner is typing, so preserve the focus and selection.
     const [isFocused, anchor, head] = [field.matches(":focus"), field.selectionStart, field.selectionEnd];
     const root = this.shadowRoot ?? this.attachShadow({ mode: "open" });
     this.view = new EditorView({ state: this.#state(), parent: root, root });
@@ -80,7 +83,7 @@ export class CodeEditor extends HTMLElement {
     else scrollToLines(view, JSON.parse(value));
   }
 
-  /** Takes a text of the page. It has a history of its own, since undo would write the former text into its draft. */
+  /** Loads text set by the page. Resets the undo history, or undo would write the previous program into the new one's draft. */
   #load = () => {
     if (this.view?.state.doc.toString() === this.#field.value) return;
     this.view?.setState(this.#state());
@@ -92,7 +95,7 @@ export class CodeEditor extends HTMLElement {
     const words = (this.dataset.words ?? "").split("\n").map((line) => line.split(/: (.*)/));
     const keys = keymap.of([
       { key: "Tab", run: (view) => this.#indents && indentMore(view), shift: (view) => this.#indents && indentLess(view) },
-      // On a Mac `Mod` is Cmd, and the button's tip names Ctrl.
+      // On a Mac `Mod` is Cmd, but the button's tooltip says Ctrl, so bind both.
       ...["Mod-Enter", "Ctrl-Enter"].map((key) => ({ key, run: () => this.dispatchEvent(new Event("run")) })),
     ]);
     const edits = EditorView.updateListener.of(({ docChanged, selectionSet, state }) => {

@@ -1,16 +1,16 @@
-/** @file Folds lines that did not run, so that those that ran fit into the editor together. */
+/** @file Folds lines that did not run, so that all executed lines are visible at once. */
 
 import { codeFolding, foldEffect, unfoldAll } from "@codemirror/language";
 
-/** What the functions below need in an editor. A tap on a fold opens it, and so does the caret. */
+/** The editor extension that this module requires. A fold opens when tapped or when the caret enters it. */
 export const folding = codeFolding({ placeholderText: "⋯" });
 
 /**
- * Folds the gaps between some lines, the longest first, until the lines fit.
+ * Folds the gaps between `lines`, longest first, until all of `lines` fit in the viewport.
  *
  * @param {import("@codemirror/view").EditorView} view
  * @param {number[]} lines Ascending, and at least one.
- * @returns {boolean} Whether they fit.
+ * @returns {boolean} Whether the lines fit.
  */
 export function foldBetween(view, lines) {
   const { doc } = view.state;
@@ -20,12 +20,12 @@ export function foldBetween(view, lines) {
   let height = lines[lines.length - 1] - lines[0] + 1;
   const folds = [];
   for (const { first, last } of gaps) {
-    // A fold takes a line itself.
+    // A fold's placeholder occupies a line, so folding a single line saves nothing.
     if (height <= room || last <= first) break;
     folds.push({ from: doc.line(first).from, to: doc.line(last).to });
     height -= last - first;
   }
-  // CodeMirror takes them only in the order of the text.
+  // CodeMirror requires folds in document order.
   view.dispatch({ effects: folds.sort((one, other) => one.from - other.from).map((fold) => foldEffect.of(fold)) });
   return height <= room;
 }

@@ -1,11 +1,11 @@
-/** @file Colours and measures of the editor and of excerpts. All colours are the page's tokens, so they follow its theme. */
+/** @file Styles for the editor and code excerpts. Colours use the page's design tokens, so they follow its theme. */
 
 import { rustLanguage } from "@codemirror/lang-rust";
 import { HighlightStyle, syntaxHighlighting } from "@codemirror/language";
 import { EditorView } from "@codemirror/view";
 import { highlightCode, tagHighlighter, tags } from "@lezer/highlight";
 
-/** The syntax that each token colours. */
+/** The syntax tags highlighted with each colour token. */
 const COLOURS = Object.entries({
   accent: [tags.keyword, tags.bool],
   past: [tags.typeName, tags.namespace],
@@ -17,7 +17,7 @@ const COLOURS = Object.entries({
 const BORDER = "1px solid var(--edge)";
 
 /**
- * A bar and a tint across a line.
+ * Returns the style of a highlighted line: a bar on the left and a tinted background.
  *
  * @param {string} token
  */
@@ -34,7 +34,7 @@ const theme = EditorView.theme({
   ".cm-activeLine": { backgroundColor: "transparent" },
   "&.cm-focused:not(.has-run) .cm-activeLine:not(.marked):not(.failed)": { backgroundColor: "color-mix(in srgb, var(--ink) 5%, transparent)" },
   ".cm-line.marked, .cm-line.ran": band("accent"),
-  // Grey in place of opacity, which would take the contrast below 4.5:1.
+  // Dim with grey, because reduced opacity would take the contrast below 4.5:1.
   "&.has-run .cm-line:not(.ran), &.has-run .cm-line:not(.ran) span, .skipped, .skipped span": { color: "color-mix(in srgb, var(--edge) 85%, var(--dim))" },
   ".skipped": { paddingBlock: "2px", backgroundColor: "var(--sunk)", textDecoration: "line-through" },
   "&.has-run .cm-line.failed:not(.ran)": { backgroundColor: "transparent" },
@@ -60,12 +60,12 @@ const theme = EditorView.theme({
   ".cm-tooltip.cm-completionInfo": { fontFamily: "var(--sans)" },
 });
 
-/** The editor's look. */
+/** The editor's theme and syntax highlighting. */
 export const look = [theme, syntaxHighlighting(HighlightStyle.define(COLOURS.map(([token, tag]) => ({ tag, color: `var(--${token})` }))))];
 
 const tokens = tagHighlighter(COLOURS.map(([token, tag]) => ({ tag, class: token })));
 
-/** `code-excerpt`: colours the Rust that it holds. */
+/** The `code-excerpt` element, which applies Rust syntax highlighting to its content. */
 export class CodeExcerpt extends HTMLElement {
   connectedCallback() {
     const text = this.textContent ?? "";

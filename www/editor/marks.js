@@ -1,20 +1,20 @@
-/** @file What the page points at in a text: mistakes, highlighted lines, the lines that ran, and those to scroll to. */
+/** @file Marks errors, highlighted lines and executed lines in the editor, and scrolls to given lines. */
 
 import { setDiagnostics } from "@codemirror/lint";
 import { EditorSelection, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView } from "@codemirror/view";
 import { foldBetween, folding, unfold } from "./folds.js";
 
-/** @typedef {{ line: number, column: number, what: string, help: string }} Mistake In column 0, only the line is marked. */
+/** @typedef {{ line: number, column: number, what: string, help: string }} Mistake Column 0 marks only the line. */
 
-/** How many lines stay in sight above those that the editor scrolls to, if there is room. */
+/** Number of context lines kept visible above a scroll target, if space allows. */
 const LINES_ABOVE = 2;
 
-/** How a mistake's help names another thing that the text uses and the interpreter lacks. */
+/** Matches a reference in an error's help text to another unsupported feature that the program uses. */
 const ALSO = /(?:`([^`]+)` )?\(line (\d+)\)/g;
 
 /**
- * A class on some lines, which moves along with edits.
+ * Creates a state field that gives lines a CSS class and tracks them across edits, and an effect that sets the lines.
  *
  * @param {string} name
  */
@@ -40,35 +40,35 @@ const [marked, failed, ran] = ["marked", "failed", "ran"].map(lineClass);
 /** @type {import("@codemirror/state").StateEffectType<import("@codemirror/view").DecorationSet>} */
 const setSkipped = StateEffect.define();
 
-/** The parts of tinted lines that did not run, such as the block of an `if` on one line. */
+/** The skipped parts of executed lines, such as the body of a one-line `if`. */
 const skippedParts = StateField.define({
   create: () => Decoration.none,
   update: (parts, { changes, effects }) => effects.find((effect) => effect.is(setSkipped))?.value ?? parts.map(changes),
   provide: (field) => EditorView.decorations.from(field),
 });
 
-/** The class by which the lines that did not run are dimmed. */
+/** Adds the editor class `has-run`, which dims the lines that did not run. */
 const dimming = EditorView.editorAttributes.from(ran.field, (lines) => ({ class: lines.size > 0 ? "has-run" : "" }));
 
 /**
- * The places that `scrollToLines` asked for, each with its lines.
+ * Maps each scroll target requested by `scrollToLines` to the lines that it should reveal.
  *
  * @type {WeakMap<import("@codemirror/state").SelectionRange, number[]>}
  */
 const wanted = new WeakMap();
 
 /**
- * The first of some lines from which the most of them are in sight.
+ * Returns the line to put at the top so that as many of `lines` as possible are visible. The first wins a tie.
  *
  * @param {import("@codemirror/view").BlockInfo[]} lines Ascending.
- * @param {number} room In pixels.
+ * @param {number} room Viewport height in pixels.
  */
 function bestTop(lines, room) {
   const counts = lines.map(({ top }) => lines.filter((line) => top <= line.top && line.bottom <= top + room).length);
   return lines[counts.indexOf(Math.max(...counts))];
 }
 
-/** CodeMirror's own scrolling would move the window too. A deep indentation is scrolled away if its line does not fit. */
+/** Replaces CodeMirror's scrolling, which would also move the window. Scrolls past deep indentation if the line is too wide. */
 const scrolling = EditorView.scrollHandler.of((view, range) => {
   const lines = wanted.get(range);
   if (!lines) return false;
@@ -84,7 +84,7 @@ const scrolling = EditorView.scrollHandler.of((view, range) => {
   return true;
 });
 
-/** What the functions below need in an editor. */
+/** The editor extensions that this module's functions require. */
 export const marks = [marked.field, failed.field, ran.field, skippedParts, dimming, folding, scrolling];
 
 /**
@@ -97,7 +97,7 @@ export function markLines(view, ranges) {
 }
 
 /**
- * Marks each mistake's line, and underlines its word, which shows the sentences under the pointer.
+ * Marks each error's line and underlines the offending word, which shows the message on hover.
  *
  * @param {EditorView} view
  * @param {Mistake[]} reported
@@ -116,7 +116,7 @@ export function markMistakes(view, reported) {
 }
 
 /**
- * The further places that a mistake's help names.
+ * Returns an error for each additional source location mentioned in an error's help text.
  *
  * @param {Mistake} mistake
  * @param {import("@codemirror/state").Text} doc
@@ -145,7 +145,7 @@ export function markRun(view, { lines, skipped }) {
 }
 
 /**
- * Columns count characters, and CodeMirror counts UTF-16 units.
+ * Converts a column, counted in characters, to a CodeMirror offset, counted in UTF-16 code units.
  *
  * @param {import("@codemirror/state").Line} line
  * @param {number} column
@@ -155,7 +155,7 @@ function offsetOf({ from, text }, column) {
 }
 
 /**
- * If the lines have run, all others that ran come into sight too, provided that folding makes room for them.
+ * Scrolls to `lines`. If they were all executed, also reveals the other executed lines, provided that folding makes them fit.
  *
  * @param {EditorView} view
  * @param {number[]} lines Ascending, and at least one.

@@ -1,4 +1,4 @@
-/** @file The parts of CodeMirror that the editor uses, with their keys and texts. */
+/** @file The editor's CodeMirror extensions, key bindings and UI strings. */
 
 import { closeBrackets, closeBracketsKeymap } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
@@ -9,7 +9,7 @@ import { EditorView, highlightActiveLine, highlightSpecialChars, keymap, lineNum
 import { look } from "./look.js";
 import { marks } from "./marks.js";
 
-/** CodeMirror's phrases, each with the name of the page's text for it. */
+/** Maps each CodeMirror phrase to the key of the UI string that replaces it. */
 const PHRASES = {
   "Find": "find",
   "next": "next",
@@ -30,7 +30,7 @@ const PHRASES = {
 };
 
 /**
- * Types `{` alone while the program has a `}` to spare, as when a block's first line is retyped.
+ * Inserts `{` without auto-closing it if the program has an unmatched `}`, as when a block's first line is retyped.
  * @param {EditorView} view
  * @param {number} from
  * @param {number} to
@@ -70,7 +70,7 @@ export function setup({ label, words, isReadOnly }) {
     keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...searchKeymap, ...historyKeymap]),
     EditorView.contentAttributes.of({ "aria-label": label, "tabindex": "0" }),
     EditorState.phrases.of(Object.fromEntries(Object.entries(PHRASES).map(([phrase, name]) => [phrase, words[name]]))),
-    // The page opens a dropped file, so it is not inserted too.
+    // The page opens dropped files itself, so stop CodeMirror from also inserting them.
     EditorView.domEventHandlers({ drop: ({ dataTransfer }) => Boolean(dataTransfer?.files.length) }),
   ];
 }

@@ -1,5 +1,5 @@
-// The SCORM 1.2 launch page: frames the course, and carries its progress to and from the platform's API.
-// `src/web/kit/scorm.rs` is the other end.
+// The SCORM 1.2 launch page. Embeds the course, and saves and restores progress through the learning platform's API.
+// Its Rust counterpart is `src/web/kit/scorm.rs`.
 
 /**
  * @typedef {object} Api
@@ -13,17 +13,17 @@
 /** @typedef {{ id: string, points: number, of: number, answered: number, done: number, wrong: number, steps: number }} Lesson */
 
 (() => {
-  /** A lesson's step or the course map, short enough for `cmi.core.lesson_location`. */
+  /** Matches the URL fragment of a lesson step or the course map, if it fits in `cmi.core.lesson_location`. */
   const PLACE = /^#[\w%/-]{1,250}$/;
 
-  /** The length of `cmi.suspend_data` in SCORM 1.2. */
+  /** Maximum length of `cmi.suspend_data` in SCORM 1.2. */
   const MAX_SUSPEND_DATA = 4096;
 
-  /** `cmi.suspend_data`: the attempt's id, which records of earlier packages lack, and the packed work. */
+  /** Format of `cmi.suspend_data`: the attempt id (absent in records from older packages), then the serialised progress. */
   const RECORD = /^(?:([0-9a-f]{12})\.)?([^]*)$/;
 
   /**
-   * The API of this window or of one around it.
+   * Finds the SCORM API in the given window or one of its ancestors.
    * @param {Window | null} from
    * @returns {Api | undefined}
    */
@@ -33,7 +33,7 @@
         const api = /** @type {Window & { API?: Api }} */ (at).API;
         if (api) return api;
       } catch {
-        // A window of another origin; the platform may be further out.
+        // This window is cross-origin, but an ancestor may still provide the API.
       }
     }
     return undefined;
@@ -42,19 +42,26 @@
   /** @param {string} id @param {boolean} isShown */
   const warn = (id, isShown) => document.getElementById(id)?.toggleAttribute("hidden", !isShown);
 
-  /** A percentage with two decimals, which is 100 only for all points. @param {number} points @param {number} of */
+  /** Formats a percentage with up to two decimals, never rounding up to 100. @param {number} points @param {number} of */
   const percent = (points, of) => String(Math.min(Math.round((10_000 * points) / of), points < of ? 9999 : 10_000) / 100);
 
   /** @param {Lesson[]} lessons @param {"points" | "of" | "answered"} key */
   const sum = (lessons, key) => lessons.reduce((total, lesson) => total + lesson[key], 0);
 
-  /** A wrong answer keeps a lesson open, since a platform may record nothing more once all are completed. @param {Lesson} lesson */
+  /**
+   * Returns whether a lesson is complete. A wrong answer keeps it incomplete, since a platform may stop recording once all
+   * lessons are complete.
+   * @param {Lesson} lesson
+   */
   const isDone = ({ done, wrong, steps }) => steps > 0 && done >= steps && wrong === 0;
 
-  /** SCORM 1.2 names neither activity nor attempt, so each new record gets a random id. */
+  /** Generates a random id for a new record, because SCORM 1.2 identifies neither the activity nor the attempt. */
   const newAttempt = () => Array.from(crypto.getRandomValues(new Uint8Array(6)), (byte) => byte.toString(16).padStart(2, "0")).join("");
 
-  /** Whether a call of the API succeeds. It throws if the platform's window was closed. @param {() => string} call */
+  /**
+   * Returns whether an API call succeeds. Catches the exception thrown if the platform's window was closed.
+   * @param {() => string} call
+   */
   function succeeds(call) {
     try {
       return String(call()) === "true";
@@ -63,7 +70,7 @@
     }
   }
 
-  /** Offers work that the platform's record lacks. @param {() => void} restore */
+  /** Offers to restore progress that is missing from the platform's record. @param {() => void} restore */
   function offer(restore) {
     const [yes, no] = ["restore", "not-now"].map((id) => /** @type {HTMLElement} */ (document.getElementById(id)));
     no.onclick = () => warn("unsent", false);
@@ -74,7 +81,7 @@
     warn("unsent", true);
   }
 
-  /** A duration as `HHHH:MM:SS`. @param {number} millis */
+  /** Formats a duration as `HHHH:MM:SS`. @param {number} millis */
   function timespan(millis) {
     const seconds = Math.floor(millis / 1000);
     const parts = [Math.min(9999, Math.floor(seconds / 3600)), Math.floor(seconds / 60) % 60, seconds % 60];
@@ -92,7 +99,7 @@
    * Connects the course's frame to a platform that is initialised.
    * @param {Api} api
    * @param {HTMLIFrameElement} frame
-   * @returns {string} the place to resume at, or nothing
+   * @returns {string} the URL fragment to resume at, or an empty string
    */
   function connect(api, frame) {
     /** @param {string} element */
@@ -100,7 +107,7 @@
     const isRecorded = !["browse", "review"].includes(get("cmi.core.lesson_mode"));
     const hasObjectives = get("cmi.objectives._children").includes("status");
     const objectives = Array.from({ length: hasObjectives ? Number(get("cmi.objectives._count")) : 0 }, (_, nth) => get(`cmi.objectives.${nth}.id`));
-    /** What the platform has accepted. @type {Map<string, string>} */
+    /** The last value that the platform accepted for each element. @type {Map<string, string>} */
     const accepted = new Map();
     const [, attempt = newAttempt(), suspended] = /** @type {RegExpExecArray} */ (RECORD.exec(get("cmi.suspend_data")));
     let isUnreadable = false;
@@ -120,7 +127,10 @@
       return !PLACE.test(place) || set("cmi.core.lesson_location", place);
     }
 
-    /** Objectives are optional in SCORM 1.2, so a refusal is no failure. @param {Lesson} lesson */
+    /**
+     * Reports a lesson as an objective. Ignores rejections, because objectives are optional in SCORM 1.2.
+     * @param {Lesson} lesson
+     */
     function setObjective(lesson) {
       const id = encodeURIComponent(lesson.id).replaceAll("%", "_").slice(0, 255);
       if (!objectives.includes(id) && set(`cmi.objectives.${objectives.length}.id`, id)) objectives.push(id);
@@ -134,7 +144,7 @@
     function setScore(lessons) {
       if (hasObjectives) lessons.filter(({ done }) => done > 0).forEach(setObjective);
       let isScored = true;
-      // A platform may take any score, even 0, for the end of the attempt.
+      // Send no score before the first answer: a platform may treat any score, even 0, as the end of the attempt.
       if (sum(lessons, "answered") > 0) {
         set("cmi.core.score.min", "0");
         set("cmi.core.score.max", "100");
@@ -149,10 +159,10 @@
      */
     function report(packed, scores) {
       const lessons = scores.split("\n").filter(Boolean).map(readLesson);
-      // A record that cannot be read stays as it is until there is work to replace it.
+      // Preserve an unreadable record until there is new progress to replace it.
       if (isUnreadable && sum(lessons, "answered") === 0) return;
       warn("unreadable", (isUnreadable = false));
-      // The course's frame may reload by itself, and must not fall back to the record of the launch.
+      // The course frame may reload on its own, and must not revert to the record read at launch.
       if (packed !== "") lms.suspended = packed;
       if (!isRecorded || isFinished) return;
       const isStored = packed !== "" && set("cmi.suspend_data", `${attempt}.${packed}`);
@@ -177,7 +187,7 @@
     warn("not-recorded", !isRecorded);
     warn("no-credit", isRecorded && get("cmi.core.credit") === "no-credit");
     if (isRecorded) {
-      // Without it a platform may discard the attempt's data.
+      // A platform may discard the attempt's data unless the exit mode is "suspend".
       set("cmi.core.exit", "suspend");
       if (["", "not attempted", "browsed"].includes(get("cmi.core.lesson_status"))) set("cmi.core.lesson_status", "incomplete");
     }

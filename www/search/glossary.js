@@ -1,19 +1,21 @@
-/** @file Reads `glossary.md` with its synonyms and places. The glossary's page below `learn/` is made from this too. */
+/** @file Parses `glossary.md`, for both the search and the static glossary page in `learn/`. */
 
 /**
  * @typedef {object} Entry
  * @property {string[]} forms the term, then the other forms that lessons use
  * @property {string[]} synonyms
  * @property {string} meaning
- * @property {string[]} places where it is taught, as `LESSON`, `LESSON/STEP` or `step/PUZZLE`, beside the steps that set it in italics
- * @property {string} section the heading below which it stands, or nothing
+ * @property {string[]} places where the term is taught (`LESSON`, `LESSON/STEP` or `step/PUZZLE`), in addition to the
+ * steps that italicise it
+ * @property {string} section the heading of the entry's section, or an empty string
  */
 
 /** @param {string} text */
 const list = (text) => text.split(", ").map((item) => item.replace(/^[*\s]+|[*\s]+$/g, "")).filter(Boolean);
 
 /**
- * Reads the lines `- **term**, other form: Meaning.`, each with any lines `- Also: synonyms` and `- See: places` indented below it.
+ * Parses entries of the form `- **term**, other form: Meaning.` Each may be followed by the indented lines `- Also:
+ * synonyms` and `- See: places`.
  *
  * @param {string} text
  */
@@ -32,7 +34,7 @@ export function readGlossary(text) {
 }
 
 /**
- * Whether a lesson explains this entry where it sets these terms in italics.
+ * Returns whether any of a step's italicised `terms` is a form of the entry, ignoring case and a plural "s".
  *
  * @param {Entry} entry
  * @param {string[]} terms

@@ -1,4 +1,4 @@
-/** @file The index of a course, and the ranking of its steps, puzzles and kinds of problem for a query. */
+/** @file The course's search index, which ranks steps, puzzles and kinds of practice problem against a query. */
 
 import MiniSearch from "minisearch";
 import { isAmong, readGlossary } from "./glossary.js";
@@ -10,8 +10,8 @@ import { stems, stemsOf, words } from "./words.js";
 /** @typedef {import("./lesson.js").Step} Step */
 
 /**
- * A row for the glossary, and for each lesson, set of puzzles and kind of problem. A kind's `id` is its address. A text that has not
- * come is empty.
+ * The content to index: one row for the glossary and for each lesson, puzzle set and kind of problem. For a kind of
+ * problem, `id` is its URL fragment. `text` is empty until it has loaded.
  *
  * @typedef {[kind: string, id: string, title: string, terms: string, text: string][]} Sources
  */
@@ -19,26 +19,32 @@ import { stems, stemsOf, words } from "./words.js";
 /** @typedef {{ kind: string, address: string, title: string }} Group a lesson, a puzzle or a kind of problem */
 
 /**
- * What can be found: a step, or a group without steps. Its fields are stems between spaces.
+ * A searchable document: a step, or a group without steps. The indexed fields hold space-delimited stems.
  *
  * @typedef {{ id: number, group: Group, address: string, step?: Step, number: number } & Record<"title" | "heading" | "prose" | "code", string>} Place
  */
 
-/** @typedef {{ scores: Map<Place, number>, weight: number }} Part how well each place matches one term or word of a query */
+/** @typedef {{ scores: Map<Place, number>, weight: number }} Part document scores for one term or word of a query */
 
-/** How many definitions, lessons and steps of a lesson are shown at most. */
+/** Maximum numbers of definitions, lessons and steps per lesson in the results. */
 const [DEFINITIONS, LESSONS, STEPS] = [3, 6, 3];
 
-/** The share of the best score below which a result is left out, and the same for a puzzle or problem that has all that is asked for. */
+/**
+ * Minimum score of a result, as a fraction of the best score. `LOW_CUT` applies to puzzles and problems that match the
+ * whole query.
+ */
 const [CUT, LOW_CUT] = [0.28, 0.12];
 
-/** The weight of a term that a fifth of all places have, such as "node". It is defined only if it is asked for alone. */
+/**
+ * Weight of a term that occurs in a fifth of all documents, such as "node". The definition of a term this common is shown
+ * only if it is the whole query.
+ */
 const COMMON = Math.log(1 + 5);
 
-/** By so much a place gains that has the query's words in their order. */
+/** Score multiplier for a document that contains the query as a phrase. */
 const IN_ORDER = 1.5;
 
-/** What a match is worth beside BM25's share of at most 1. */
+/** Score for each kind of match, in addition to the normalised BM25 score of at most 1. */
 const WORTH = { match: 0.6, scattered: 0.3, title: 0.8, italics: 1.2, placeLesson: 1.8, placeStep: 2.6 };
 
 /** @param {string[]} all stems */
@@ -84,7 +90,8 @@ export class Index {
   }
 
   /**
-   * The places that have all these stems, each with its BM25 score. Code counts only where no sentence has them.
+   * Returns the documents that contain all stems in `key`, with their BM25 scores. Code is searched only for a single
+   * stem that occurs nowhere else.
    *
    * @param {string[]} key
    * @returns {[Place, number][]}
@@ -96,7 +103,12 @@ export class Index {
     return (found.length > 0 || key.length > 1 ? found : search(["code"])).map(({ id, score }) => [this.#places[id], score]);
   }
 
-  /** A rare term weighs more than a common one. @param {Map<Place, number>} scores @param {number} count @returns {Part} */
+  /**
+   * Attaches a weight to a term's scores. Rarer terms weigh more.
+   * @param {Map<Place, number>} scores
+   * @param {number} count
+   * @returns {Part}
+   */
   #part(scores, count) {
     return { scores, weight: Math.log(1 + this.#places.length / Math.max(count, 4)) };
   }
@@ -107,7 +119,11 @@ export class Index {
     return this.#part(new Map(found.map(([place, score]) => [place, WORTH.match + score / found[0][1]])), found.length);
   }
 
-  /** The places that have any name of an entry, or that teach it. @param {Entry} entry @param {string[]} key as it was typed */
+  /**
+   * Scores the documents that teach a glossary entry or contain any of its names.
+   * @param {Entry} entry
+   * @param {string[]} key as it was typed
+   */
   #ofEntry(entry, key) {
     /** @type {Map<Place, number>} */
     const scores = new Map();
@@ -127,7 +143,7 @@ export class Index {
       if (bonus > 0) scores.set(place, bonus + (scores.get(place) ?? 0));
     }
     const typed = this.#having(key);
-    // A rare name of a common term is as telling as any rare word.
+    // A rare synonym of a common term gets the weight of a rare word.
     const part = this.#part(scores, Math.min(scores.size, typed.length));
     for (const [place] of typed) {
       scores.set(place, Math.max(scores.get(place) ?? 0, has(place, field(key)) ? 2 * WORTH.match : WORTH.scattered));
@@ -136,14 +152,14 @@ export class Index {
   }
 
   /**
-   * The definitions, and the groups with their best places, best first.
+   * Returns the matching definitions, and the matching groups with their best documents, ordered by relevance.
    *
    * @param {string} query
    */
   search(query) {
     const { named, implied, rest, phrase, unknown } = this.#vocabulary.read(query);
     const ofEntries = named.map(({ entry, key }) => ({ entry, ...this.#ofEntry(entry, key) }));
-    // Words that fit one entry alone, such as "accrual", stand for it.
+    // Words that match only one glossary entry, such as "accrual", are treated as that entry.
     const parts = implied.length === 1 ? [this.#ofEntry(implied[0], phrase)] : [...ofEntries, ...rest.map((word) => this.#ofWord(word))];
     const inOrder = rest.length > 0 && phrase.length > 1 ? field(phrase) : undefined;
     const whole = parts.reduce((sum, { scores, weight }) => sum + (scores.size > 0 ? weight : 0), 0);

@@ -1,18 +1,18 @@
-/** @file Takes a lesson's Markdown apart into the texts of its steps. It runs nothing, and accepts any text. */
+/** @file Splits a lesson's Markdown into searchable text for each step. Runs no simulation, and accepts any input. */
 
 /**
  * @typedef {object} Step
- * @property {string} id its own, or its number
- * @property {string} heading as plain text. Of a step, only this and `puzzle` may be quoted: the rest may hold its answer
- * @property {string} puzzle its puzzle's title, or nothing
- * @property {boolean} isSummary whether it has the closing card; its heading is then an answer too
- * @property {string} result the heading that replaces the first
+ * @property {string} id the explicit id, or else the step number
+ * @property {string} heading plain text. Results may show only this and `puzzle`, since other fields may reveal the answer
+ * @property {string} puzzle the puzzle's title, or an empty string
+ * @property {boolean} isSummary whether the step has the summary card, in which case its heading also reveals an answer
+ * @property {string} result the heading that replaces `heading` once the result is shown
  * @property {string} prose all sentences for the learner
- * @property {string} code the other lines of its blocks
- * @property {string[]} terms what it sets in italics
+ * @property {string} code the lines of fenced blocks that are not prose
+ * @property {string[]} terms the italicised terms
  */
 
-/** The keys of a block whose values are sentences. */
+/** Matches a `key: value` line of a fenced block whose value is prose. */
 const SENTENCE = /^(?:claim|assumes|model|source|hint|miss|otherwise|caption if[^:]*|flip|healthy|rule[ \d]*|idea|story|say|fails|holds|unknown|patch|price|check|goal):(.*)/;
 
 /** @param {string} markdown */

@@ -1,23 +1,23 @@
 /**
- * @file The course's search: defines the element `course-search`, which shows the results. Its other end is
+ * @file Defines the `course-search` element, which shows search results. Its Rust counterpart is
  * `src/web/session/lesson/guided/course/search.rs`.
  *
- * It reads the attributes `data-query` and `data-words` (lines of `name: text`), and the property `sources`, which is the JSON of
- * `Sources`. The attribute `data-loaded` changes whenever that does.
+ * The element reads the attributes `data-query` and `data-words` (lines of `name: text`), and the property `sources`
+ * (`Sources` as JSON). The attribute `data-loaded` changes whenever `sources` does.
  */
 
 import { Index } from "./index.js";
 
 /** @typedef {ReturnType<Index["search"]>} Found */
 
-/** More would only be a pasted page. */
+/** Maximum query length. Longer input is probably a pasted page, and is truncated. */
 const MAX_QUERY = 200;
 
 /** The latest index, which outlives the element. @type {{ sources: string, index: Index, isWhole: boolean } | undefined} */
 let kept;
 
 /**
- * An element. Strings become text, never HTML.
+ * Creates an element. String children are inserted as text, never as HTML.
  *
  * @param {string} tag
  * @param {Record<string, string>} attributes
@@ -47,7 +47,7 @@ class CourseSearch extends HTMLElement {
       const rows = JSON.parse(sources);
       kept = { sources, index: new Index(rows), isWhole: rows.every((row) => row[4] !== "") };
     }
-    // The status stays in the page, so that a screen reader hears it change.
+    // Keep the status element in the DOM, so that screen readers announce its changes.
     if (this.#status.parentNode !== this) this.replaceChildren(this.#status, this.#found);
     this.#show(kept.index.search((this.dataset.query ?? "").slice(0, MAX_QUERY)), kept.isWhole);
   }

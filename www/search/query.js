@@ -1,4 +1,4 @@
-/** @file Reads a query: mends its words, and finds the glossary's terms in it. */
+/** @file Parses a search query: corrects its spelling and finds the glossary terms in it. */
 
 import SearchableMap from "minisearch/SearchableMap";
 import { isFiller, stem, stems, stemsOf, words } from "./words.js";
@@ -9,7 +9,7 @@ import { isFiller, stem, stems, stemsOf, words } from "./words.js";
 /** Words that people add to a name or leave out. */
 const OPTIONAL = stems("problem algorithm protocol theorem pattern property");
 
-/** Words that the meanings of more entries have describe none of them. */
+/** Maximum number of definitions that a query may match. Above this it is too vague to imply any of them. */
 const MAX_DESCRIBED = 2;
 
 /** @param {string[]} all stems */
@@ -55,7 +55,8 @@ export class Vocabulary {
   }
 
   /**
-   * The known words that a typed one stands for: itself, a name written as one word, a completion, or a term with a typing error.
+   * Resolves a typed word to known words. Tries an exact match, a name written without spaces, a prefix completion and a
+   * typo correction, in that order.
    *
    * @param {string} word
    * @returns {string[]}
@@ -75,7 +76,7 @@ export class Vocabulary {
   }
 
   /**
-   * A query's words. Two that a term writes as one, such as "time out", are joined.
+   * Splits a query into words. Joins pairs that the glossary spells as one word, such as "time out".
    *
    * @param {string} query
    */
@@ -92,8 +93,9 @@ export class Vocabulary {
   }
 
   /**
-   * What a query asks for: the entries that it names, each with the stems that do so; the entries whose longer names, or else
-   * whose meanings, have all its words; its other stems; all its stems in order; and the words that occur nowhere.
+   * Parses a query. In the result, `named` holds the glossary entries that the query names, with the matching stems.
+   * `implied` holds the entries whose longer names, or failing that whose definitions, contain all its words. `rest`
+   * holds the remaining stems, `phrase` all stems in order, and `unknown` the words that occur nowhere.
    *
    * @param {string} query
    */
@@ -106,14 +108,17 @@ export class Vocabulary {
     const text = words(query).join(" ");
     /** @param {Name} name */
     const isTyped = (name) => Number(name.text === text) + Number(` ${text} `.includes(` ${name.text} `));
-    /** The names in the glossary's later sections are made of common words, so those must stand together. @param {Name} name */
+    /**
+     * Names in the glossary's later sections consist of common words, so they match only if those words are adjacent.
+     * @param {Name} name
+     */
     const isTogether = ({ entry, key }) => !entry.section || all.some((_, at) => isWithin(key, all.slice(at, at + key.length)));
     const whole = this.#names.filter((name) => isWithin(name.key, all) && isTogether(name));
     whole.sort((one, other) => other.key.length - one.key.length || isTyped(other) - isTyped(one));
     /** @type {Name[]} */
     const named = [];
     for (const name of whole) {
-      // "Clock skew" hides "skew", but a name of two entries shows both.
+      // "Clock skew" suppresses "skew", but a name shared by two entries matches both.
       const isShared = named.some((it) => it.text === name.text);
       if (isShared || !isWithin(name.key, named.flatMap((it) => it.key))) named.push(name);
     }
@@ -121,7 +126,7 @@ export class Vocabulary {
     /** @param {{ entry: Entry, key: string[] }[]} texts */
     const having = (texts) => {
       const found = rest.length > 0 && unknown.length === 0 ? texts.filter(({ key }) => isWithin(keyOf(all), key)) : [];
-      /** Short texts come first, and of those the ones that begin with a typed word. @param {{ key: string[] }} text */
+      /** Ranks shorter texts first. Ties go to those that begin with a query word. @param {{ key: string[] }} text */
       const rank = ({ key }) => 2 * key.length - Number(all.includes(key[0]));
       return [...new Set(found.sort((one, other) => rank(one) - rank(other)).map(({ entry }) => entry))];
     };

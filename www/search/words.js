@@ -1,8 +1,8 @@
-/** @file Turns text into the stems by which it is compared, whatever its case, hyphens, endings and spelling. */
+/** @file Reduces text to stems, so that matching ignores case, hyphens, inflection and spelling variants. */
 
 import { stemmer } from "stemmer";
 
-/** Words that say nothing about a topic. "Before", "least" and "no" are part of terms. */
+/** Stop words. "Before", "least" and "no" are omitted because they occur in technical terms. */
 const FILLERS = new Set(
   `a about an and are as at be between by can compared could define definition did difference do does example examples explain explained
   for from has have how i if in into is it its me mean meaning means my need of on or please should so than that the their them there
@@ -12,7 +12,8 @@ const FILLERS = new Set(
 const NUMBERS = "zero one two three four five six seven eight nine ten eleven twelve".split(" ");
 
 /**
- * From British to American spelling, which the stemmer expects. A rule may change other words too, since it does so on both sides.
+ * Rules that convert British spelling to American, which the stemmer expects. Changes to other words are harmless,
+ * because the rules apply to both the query and the index.
  *
  * @type {[RegExp, string][]}
  */
@@ -26,7 +27,7 @@ const SPELLINGS = [
   [/^queuing/, "queueing"],
 ];
 
-/** Forms that the stemmer does not trace back. */
+/** Maps irregular forms that the stemmer does not handle to their base words. */
 const IRREGULAR = new Map(
   Object.entries({
     back: "backward backwards",
@@ -41,7 +42,7 @@ const IRREGULAR = new Map(
   }).flatMap(([word, forms]) => forms.split(" ").map((form) => [form, word])),
 );
 
-/** A number with its letters (2PC), or letters. */
+/** Matches a number with an optional letter suffix (2PC), or a run of letters. */
 const WORD = /\d+[a-z]*|[\p{L}\p{M}]+/gu;
 
 /** The characters of Chinese and Japanese, which have no spaces between words. */
@@ -51,7 +52,7 @@ const UNSPACED = /[\u3040-\u30ff\u3400-\u9fff]/g;
 const known = new Map();
 
 /**
- * A text's words in lower case, without accents.
+ * Splits text into lower-case words without accents.
  *
  * @param {string} text
  * @returns {string[]}
@@ -76,7 +77,7 @@ export function stem(word) {
 }
 
 /**
- * The stems of some words, without the fillers.
+ * Returns the stems of the given words, omitting stop words.
  *
  * @param {string[]} all
  */

@@ -1,10 +1,10 @@
-/*! Replaces `fetch` and `Worker` in the single HTML file, so that the page finds its files inside it. */
+/*! Replaces `fetch` and `Worker` in the single-file HTML export, so that they load the embedded files. */
 
 /** @typedef {Record<string, string>} Packed Files by their path in the site, gzipped and in Base64. */
 /** @typedef {[string, string[]]} PackedWorker A classic script, and the files that it fetches. */
 
 /**
- * Makes `fetch` answer from these files. Its source also runs in the workers, so it uses nothing outside itself.
+ * Makes `fetch` serve the given files. This function's source is copied into workers, so it must be self-contained.
  *
  * @param {Packed} files
  */
@@ -31,7 +31,7 @@ serve(files);
 const blobs = new Map();
 
 /**
- * The address of a blob with a worker's script and its files.
+ * Returns the URL of a blob that contains a worker's script and files.
  *
  * @param {string} path
  */

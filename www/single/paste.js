@@ -1,6 +1,6 @@
-/*! Opens a link that is pasted on the single HTML file. Links name the sender's copy of the page, which may be out of reach. */
+/*! Opens a link pasted into the single-file HTML export. Links point to the sender's copy, which may be unreachable. */
 
-/** A web or file address, the name of an HTML file, or nothing; then the fragment. */
+/** Matches a fragment, optionally preceded by a web URL, a file URL or an HTML file name. */
 const LINK = /^(?:(?:https?|file):[^\s#]*|[^\s#]+\.html?(?:\?[^\s#]*)?)?(#\S+)$/i;
 
 addEventListener("paste", ({ target, clipboardData }) => {

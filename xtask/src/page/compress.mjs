@@ -1,4 +1,6 @@
-/*! `node compress.mjs FILE… --quick FILE…` writes FILE.br and FILE.gz: at the highest levels, and after `--quick` at lower ones. */
+/*! `node compress.mjs FILE… --quick FILE…` writes FILE.br and FILE.gz. Files before `--quick` get maximum compression, and
+ * files after it a faster level.
+ */
 
 import { readFile, writeFile } from "node:fs/promises";
 import { promisify } from "node:util";

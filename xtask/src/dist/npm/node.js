@@ -1,4 +1,4 @@
-/*! The package's entry for Node, whose `fetch` reads no files. */
+/*! The package's entry point for Node, where `fetch` cannot read local files. */
 
 import { readFile } from "node:fs/promises";
 import load, { __startClass } from "./bindings.js";

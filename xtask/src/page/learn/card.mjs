@@ -1,4 +1,6 @@
-/*! The PNG of a link's preview: a title beside a picture. Its fonts are npm packages, so it is the same on every machine. */
+/*! Renders a link preview as a PNG: a title beside a picture. Fonts come from npm packages, so the output is the same on
+ * every machine.
+ */
 
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -8,12 +10,12 @@ const ROOT = new URL("../../../../", import.meta.url);
 const require = createRequire(new URL("tests/browser/package.json", ROOT));
 const { Resvg, renderAsync } = require("@resvg/resvg-js");
 
-/** As the tags of `src/pack/previews.rs` say. */
+/** Image size in pixels. Must match the tags written by `src/pack/previews.rs`. */
 const [WIDTH, HEIGHT] = [1200, 630];
 /** The width of the title's column, and its margin. */
 const [COLUMN, MARGIN] = [392, 40];
 
-/** Arimo has the widths of Arial, with which labels are laid out. DejaVu has the symbols. */
+/** Arimo has the same metrics as Arial, which label layout assumes. DejaVu provides the symbols. */
 const FONT = {
   loadSystemFonts: false,
   sansSerifFamily: "Arimo",
@@ -28,11 +30,11 @@ const FONT = {
   ].map((file) => require.resolve(file)),
 };
 
-/** The dark theme's colours by their custom properties, which resvg does not resolve. */
+/** Dark theme colours, keyed by CSS custom property. resvg cannot resolve custom properties itself. */
 const COLOURS = new Map(
   [...readFileSync(new URL("www/style/tokens.css", ROOT), "utf8").matchAll(/(--[\w-]+): +light-dark\(#\w+, (#\w+)\)/g)]
     .map(([, name, dark]) => [name, dark])
-    // The first declaration counts; the later ones are for more contrast.
+    // Let the first declaration win; later ones are high-contrast overrides.
     .reverse(),
 );
 
@@ -50,7 +52,7 @@ const heading = (text, size, y) =>
   `<text x="${MARGIN}" y="${y}" font-family="Gelasio" font-weight="700" font-size="${size}" fill="var(--ink)">${escape(text)}</text>`;
 
 /**
- * A title in lines that fit the column, centred between the brand and the foot.
+ * Renders a title wrapped to fit the column, centred between the logo and the footer.
  *
  * @param {string} title
  */
@@ -75,7 +77,7 @@ function titleLines(title) {
  */
 export async function card(title, foot, picture) {
   const box = `x="${COLUMN + 8}" y="12" width="${WIDTH - COLUMN - 16}" height="${HEIGHT - 24}"`;
-  // Arimo lacks this cross, and resvg would set its whole label in the wider DejaVu.
+  // Arimo lacks "✕", so resvg would render the whole label in the wider DejaVu.
   const placed = picture.replace(/ width="[\d.]+" height="[\d.]+"/, ` ${box}`).replaceAll("✕", "×");
   const svg = document(`
     <rect width="${WIDTH}" height="${HEIGHT}" fill="var(--sunk)"/>

@@ -1,4 +1,4 @@
-/*! The glossary's entries as HTML: all of them for its page, and a lesson's own for its notes. */
+/*! Renders glossary entries as HTML, for the glossary page and for each lesson's notes. */
 
 import { isAmong } from "../../../../www/search/glossary.js";
 import { readLesson } from "../../../../www/search/lesson.js";
@@ -9,7 +9,7 @@ import { escape, link } from "./markup.mjs";
 /** @typedef {Entry & { taught: { lesson: Lesson, address: string }[] }} Placed with one address in each lesson or puzzle that teaches it */
 
 /**
- * Finds where each entry is taught: at its places, and where a lesson sets it in italics.
+ * Finds where each entry is taught: the locations that it lists, and the steps that italicise it.
  *
  * @param {Entry[]} entries
  * @param {Lesson[]} all
@@ -24,7 +24,7 @@ export function placed(entries, all) {
     return [{ lesson, address: lesson.id, terms: [] }, ...steps];
   });
   return entries.map((entry) => {
-    // A teacher may have edited a step away.
+    // A teacher may have removed a listed step.
     const named = entry.places.flatMap((place) => places.filter(({ address }) => address === place));
     const taught = [...named, ...places.filter(({ terms }) => isAmong(entry, terms))];
     return { ...entry, taught: taught.filter(({ lesson }, nth) => taught.findIndex((it) => it.lesson === lesson) === nth) };
@@ -34,13 +34,16 @@ export function placed(entries, all) {
 /** @param {Entry} entry @param {string} [more] */
 const definition = ({ forms, meaning }, more = "") => `<div><dt>${escape(forms[0])}</dt><dd>${escape(meaning)}${more}</dd></div>\n`;
 
-/** The terms that a lesson teaches. @param {Lesson} lesson @param {Placed[]} entries */
+/** Renders the definitions of the terms that a lesson teaches. @param {Lesson} lesson @param {Placed[]} entries */
 export function terms(lesson, entries) {
   const own = entries.filter(({ section, taught }) => !section && taught.some((it) => it.lesson === lesson));
   return own.length > 0 ? `<section class="learn-terms"><h2>Terms</h2><dl>${own.map((it) => definition(it)).join("")}</dl></section>` : "";
 }
 
-/** All entries by their initials, then the file's own sections, below a row of links to those. @param {Placed[]} entries */
+/**
+ * Renders a row of navigation links, the entries grouped by initial, and then the glossary's named sections.
+ * @param {Placed[]} entries
+ */
 export function sections(entries) {
   const name = ({ forms }) => forms[0].replace("φ", "phi").toUpperCase();
   const sorted = entries.filter(({ section }) => !section).sort((one, other) => name(one).localeCompare(name(other), "en"));

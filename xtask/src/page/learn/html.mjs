@@ -1,5 +1,6 @@
-/*! A lesson's page, the glossary's, and their list. They have no script. `src/pack/previews.rs` adds the Open Graph tags from a page's
- * title and description, and the address of its link to the list. */
+/*! Renders the static, script-free lesson pages, glossary and index. `src/pack/previews.rs` later adds Open Graph tags from
+ * each page's title and description, and fills in the URL of its link to the index.
+ */
 
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
@@ -14,13 +15,13 @@ const STYLE = readFileSync(new URL("style.css", import.meta.url), "utf8");
 const POLICY = `default-src 'none'; style-src 'self' 'sha256-${createHash("sha256").update(STYLE).digest("base64")}'; img-src 'self'; base-uri 'none'; form-action 'none'`;
 
 /**
- * The sizes in which a lesson's picture is laid out for a desk and for a phone. The few events of a problem or a puzzle need less room.
+ * Returns the desktop and phone sizes of a lesson's picture. Problems and puzzles have few events and need less space.
  *
  * @param {string} id
  */
 export const sizes = (id) => [/^(practice|puzzles|lab)-/.test(id) ? [660, 400] : [790, 604], [356, 520]];
 
-/** The lesson that teaches each kind of problem. Its sources are those of the problem's page. */
+/** The lesson that teaches each kind of problem. The problem's page cites that lesson's sources. */
 const TAUGHT_IN = {
   lamport: "clock-sync",
   vector: "clock-sync",
@@ -36,11 +37,11 @@ const TAUGHT_IN = {
   "raft-logs": "raft-commit",
 };
 
-/** Search engines and chats cut a description at about this length. */
+/** Approximate length at which search engines and chat apps truncate a description. */
 const DESCRIPTION = 200;
 
 /**
- * The rows of the card on which a lesson ends: the HTML of each value, by its label.
+ * Returns the rows of a lesson's summary card as HTML values, keyed by label.
  *
  * @param {Lesson} lesson
  * @returns {Record<string, string[]>}
@@ -52,7 +53,7 @@ function summary(lesson) {
 }
 
 /**
- * The first sentences of some HTML, for an attribute.
+ * Extracts the first sentences of some HTML for use as an attribute value.
  *
  * @param {string} html
  */
@@ -63,7 +64,8 @@ function description(html) {
 }
 
 /**
- * What differs between the pages of the Lab, a lesson, the ending, a challenge, a kind of problem, a puzzle and a set of puzzles. `group` and `kind` are plain text, and the other texts are HTML.
+ * Returns the content that depends on the kind of page: the Lab, a lesson, the ending, a challenge, a kind of problem, a
+ * puzzle or a puzzle set. `group` and `kind` are plain text, and the other texts are HTML.
  *
  * @param {Lesson} lesson
  */
@@ -82,7 +84,7 @@ export function about(lesson) {
     };
   }
   if (puzzle) {
-    // Its sources and its lesson would name the bug.
+    // Omit the puzzle's sources and lesson, which would reveal the bug.
     return {
       group: "Puzzles",
       kind: "Puzzle · you are the network",
@@ -100,7 +102,7 @@ export function about(lesson) {
       group: "Practice",
       kind: "Practice · marks itself",
       subtitle: "Generated exam questions, as many as you like. Each mistake is explained in the picture.",
-      // Each task of this kind has another rule.
+      // Each `construct` task has a different rule, so use a general description.
       claim: kind === "construct" ? "Draw a run that has a given property. Any such run is right." : escape(lesson.rule),
       caption: `Solved: ${escape(lesson.task)}`,
       way: [`practice/${kind}`, "Solve a problem"],
@@ -130,7 +132,7 @@ export function about(lesson) {
       after: ["code-review", "stopwatch", "clock-sync", "two-questions", "vendor"],
     };
   }
-  // A teacher may have edited the card away.
+  // A teacher may have removed the summary card.
   const claim = summary(lesson).Claim?.join(" ") ?? (steps[0].text.replace(/<\/?p>/g, " ") || steps[0].heading);
   if (lesson.after.length > 0) {
     return { group: "Challenges", kind: `Challenge in Rust · ${minutes} min`, subtitle: title, claim: `${steps[0].heading} ${claim}`, way: [id, "Take the challenge"], after: lesson.after };
@@ -145,9 +147,9 @@ const list = (title, tag, items = []) =>
 /**
  * @param {Lesson} lesson with a picture for each of `sizes`
  * @param {Lesson[]} all
- * @param {Placed[]} entries the glossary's
+ * @param {Placed[]} entries the glossary entries
  * @param {string} sheet the name of the site's style sheet
- * @param {Record<string, string>} words the site's texts
+ * @param {Record<string, string>} words the site's UI strings
  */
 export function page(lesson, all, entries, sheet, words) {
   const { kind, subtitle, claim, caption, way, after, sources: own } = about(lesson);
@@ -179,20 +181,23 @@ ${list("Sources", "ul", sources)}
   return whole({ site: "../../", title: lesson.term, claim, mark: partOf + madeFrom(lesson.file), main, foot: toList(words) }, sheet, words);
 }
 
-/** By this tag packing removes a page whose file has been edited. @param {Buffer} file */
+/**
+ * Returns a tag with the source file's hash, which lets the packer remove a page whose source was edited.
+ * @param {Buffer} file
+ */
 const madeFrom = (file) => `<meta name="lightcone-lesson" content="${createHash("sha256").update(file).digest("hex").slice(0, 16)}">`;
 
 /** @param {Record<string, string>} words */
 const toList = (words) => ` <a data-learn hidden>${escape(words["front.overview"])}</a>`;
 
-/** What the glossary's page says of itself. */
+/** Description of the glossary page. */
 const GLOSSARY = "The terms of distributed systems, each with its meaning, its other names, and the lessons that teach it.";
 
 /**
  * @param {Placed[]} entries
- * @param {Buffer} file from which they were read
+ * @param {Buffer} file the glossary's source
  * @param {string} sheet the name of the site's style sheet
- * @param {Record<string, string>} words the site's texts
+ * @param {Record<string, string>} words the site's UI strings
  */
 export function glossary(entries, file, sheet, words) {
   const title = words["ways.glossary"];
@@ -205,11 +210,11 @@ ${sections(entries)}
 }
 
 /**
- * The list of all pages. Packing removes the line of a lesson whose page it removes.
+ * Renders the index of all pages. When the packer removes a lesson's page, it also removes that lesson's line here.
  *
  * @param {Lesson[]} all
  * @param {string} sheet the name of the site's style sheet
- * @param {Record<string, string>} words the site's texts
+ * @param {Record<string, string>} words the site's UI strings
  */
 export function index(all, sheet, words) {
   /** @type {Record<string, string[]>} */
@@ -228,10 +233,10 @@ ${Object.entries(groups).map(([group, entries]) => `<section class="learn-group"
 }
 
 /**
- * A page with its head, header and footer.
+ * Renders a complete page, including its head, header and footer.
  *
  * @param {{ site: string, title: string, claim: string, mark: string, main: string, foot: string }} parts `site` is the site's relative
- *   address, `title` plain text, and the rest HTML. By `mark` packing recognises the page.
+ *   URL, `title` is plain text, and the rest is HTML. The packer identifies the page by `mark`.
  * @param {string} sheet
  * @param {Record<string, string>} words
  */

@@ -1,4 +1,4 @@
-/*! Reads the built-in lessons with the page's own WebAssembly modules. `src/web/session/exports/learn.rs` is the other end. */
+/*! Reads the built-in lessons using the page's WebAssembly modules. See `src/web/session/exports/learn.rs` for the Rust side. */
 
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
@@ -7,16 +7,16 @@ import { join } from "node:path";
 /** @typedef {{ title: string, lesson: string, caption: string, pictures: string[] }} Lab its opening scene, in plain text and SVG */
 
 /**
- * @typedef {object} Note a step of the teacher's key. Its texts are safe HTML, but for those marked plain
+ * @typedef {object} Note a step of the teacher's answer key. Strings are safe HTML unless marked as plain text
  * @property {string[]} beats
  * @property {string} text
  * @property {{ text: string, isRight: boolean }[]} choices
  * @property {{ rows: string[], columns: string[] }} [matrix] the plain headings around the choices
- * @property {string[]} changes that solve its goal, plain
- * @property {{ number: number, text: string, isMarked: boolean }[]} excerpt of its program, plain
- * @property {string} result the heading of what the run has shown
- * @property {string} answer what stands below that
- * @property {string} picture as SVG, or nothing
+ * @property {string[]} changes the changes that solve the step's goal, as plain text
+ * @property {{ number: number, text: string, isMarked: boolean }[]} excerpt lines of the step's program, as plain text
+ * @property {string} result the heading that states the run's result
+ * @property {string} answer the explanation below the result heading
+ * @property {string} picture SVG, or an empty string
  * @property {string} caption plain
  * @property {string[]} tally plain
  */
@@ -29,19 +29,19 @@ import { join } from "node:path";
  * @property {number} minutes
  * @property {{ id: string, heading: string, text: string }[]} steps with safe HTML
  * @property {Note[]} notes one for each step, or none
- * @property {string[]} after the lessons that prepare for a challenge
- * @property {{ name: string, text: string }[]} bugs what is said once each puzzle is solved, as safe HTML
- * @property {Puzzle[]} puzzles those of the main path
- * @property {Puzzle & { lesson: string }} [puzzle] if the page is about one of them
+ * @property {string[]} after a challenge's prerequisite lessons
+ * @property {{ name: string, text: string }[]} bugs the explanation shown once each puzzle is solved, as safe HTML
+ * @property {Puzzle[]} puzzles the lesson's puzzles that are on the main path
+ * @property {Puzzle & { lesson: string }} [puzzle] set if the page is about a single puzzle
  * @property {Lab} [lab] if the page is about the Lab
- * @property {string} [rule] by which a kind of problem is marked
- * @property {string} [task] of the problem in the pictures
+ * @property {string} [rule] the rule used to mark this kind of problem
+ * @property {string} [task] the task of the pictured problem
  * @property {string[]} pictures as SVG, in the colours of the page
  * @property {Buffer} file
  */
 
 /**
- * The name of the site's file `STEM-HASH.EXTENSION`.
+ * Finds the name of the site file that matches `STEM-HASH.EXTENSION`.
  *
  * @param {string} site
  * @param {string} stem
@@ -58,7 +58,7 @@ const compile = (site, stem) => new WebAssembly.Module(readFileSync(join(site, h
 
 /** @param {string} site @param {string} stem */
 async function start(site, stem) {
-  // Outside a package, Node takes a `.js` file for CommonJS.
+  // Use a data URL, because Node treats a `.js` file outside a package as CommonJS.
   const script = await import(`data:text/javascript;base64,${readFileSync(join(site, hashed(site, stem, "js")), "base64")}`);
   script.initSync({ module: compile(site, stem) });
   return script;
@@ -85,14 +85,14 @@ async function startReader(site) {
 }
 
 /**
- * The Lab and all built-in lessons of a site, each followed by its main puzzles.
+ * Reads the Lab and all built-in lessons of a site. Each lesson is followed by its main puzzles.
  *
  * @param {string} site the folder of a built page
  * @param {(id: string) => number[][]} sizes a width and a height for each picture of a lesson
  * @returns {Promise<Lesson[]>}
  */
 export async function readLessons(site, sizes) {
-  // Before the reader: in a worker's scope the main module would become a worker.
+  // Start the main module first. The reader fakes a worker scope, in which the main module would start as a worker.
   const program = await start(site, "lightcone");
   if (!program.learn_ids) throw new Error(`${site} holds an optimised page, which cannot make these pages; use a development page`);
   const chunks = readdirSync(site).filter((name) => /^chunk-.*session-.*\.wasm$/.test(name));
@@ -102,7 +102,7 @@ export async function readLessons(site, sizes) {
   const ask = await startReader(site);
   const figures = new Map();
 
-  /** The reader answers later, so a lesson is read again after each figure that it lacked. */
+  /** Reads a lesson. The reader replies asynchronously, so this retries after obtaining each missing figure. */
   async function read(id, text) {
     let lacking;
     const figure = (question, source) => {
@@ -127,7 +127,7 @@ export async function readLessons(site, sizes) {
       lessons.push({ ...lesson, id: `step-${puzzle.id}`, term: puzzle.title, steps: [], notes: [], pictures: puzzle.pictures, puzzle: { ...puzzle, lesson: id } });
     }
   }
-  // `debris` alone may be the id of a teacher's lesson.
+  // The prefix avoids a clash with a teacher's lesson named `debris`.
   const id = "lab-debris";
   /** @type {Lab} */
   const lab = program.learn_lab("latency", Float64Array.from(sizes(id).flat()));

@@ -1,4 +1,4 @@
-/*! `node main.mjs SITE OUT` writes the folder `learn` of the built page in SITE into OUT. */
+/*! `node main.mjs SITE OUT` generates the static pages in OUT/learn from the built site in SITE. */
 
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -8,7 +8,7 @@ import { placed } from "./glossary.mjs";
 import { about, glossary, index, page, sizes } from "./html.mjs";
 import { hashed, readLessons } from "./lessons.mjs";
 
-/** The lesson whose picture, a light cone, stands for the whole site. */
+/** The lesson whose picture, a light cone, is the preview image for the whole site. */
 const FRONT = "crossed-letters";
 
 const [site, out] = process.argv.slice(2);
@@ -36,7 +36,7 @@ try {
     write(`${lesson.id}/picture.png`, await card(lesson.term, about(lesson).kind, lesson.pictures[0]));
   }
 } catch (error) {
-  // A stack would quote the modules' scripts, whose addresses are their whole text.
+  // Omit the stack trace: the scripts are loaded from data URLs, so it would contain their entire source.
   console.error(`error: ${error.message}`);
   process.exitCode = 1;
 }

@@ -4,7 +4,8 @@
 export const escape = (text) => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;");
 
 /**
- * A link into the site. Other lessons open there, since a teacher's course may lack their pages.
+ * Renders a link into the interactive site. Links to other lessons go there, since a teacher's course may lack their
+ * static pages.
  *
  * @param {string} address
  * @param {string} html
@@ -12,11 +13,11 @@ export const escape = (text) => text.replaceAll("&", "&amp;").replaceAll("<", "&
 export const link = (address, html) => `<a href="#${address}">${html}</a>`;
 
 /**
- * A picture that is one image to a screen reader, and whose title and description stay.
+ * Makes an SVG appear to screen readers as a single image, keeping its overall title and description.
  *
  * @param {string} svg
  * @param {string} name its class
- * @param {string} label for an emblem, which has none
+ * @param {string} label fallback label for a picture without one, such as an emblem
  */
 export const image = (svg, name, label) =>
   svg

@@ -4,7 +4,7 @@ import { escape, image, link } from "./markup.mjs";
 
 /** @typedef {import("./lessons.mjs").Note} Note */
 
-/** The right answer, which a matrix marks among the others. @param {Note} note */
+/** Renders the correct answer. For a matrix question, renders the whole table with the correct cell marked. @param {Note} note */
 function answer({ choices, matrix }) {
   if (!matrix) return choices.filter(({ isRight }) => isRight).map(({ text }) => `<p class="note-right"><b>Answer:</b> ${text}</p>`).join("");
   const cell = ({ text, isRight }) => `<td>${isRight ? `<b>✓ ${text}</b>` : text}</td>`;
@@ -13,11 +13,11 @@ function answer({ choices, matrix }) {
   return `<table><tr><td></td>${columns.map((name) => `<th scope="col">${escape(name)}</th>`).join("")}</tr>${rows.map(row).join("")}</table>`;
 }
 
-/** Lines of a program, with an ellipsis where some are left out. @param {Note["excerpt"]} lines */
+/** Renders a program excerpt, with an ellipsis for omitted lines. @param {Note["excerpt"]} lines */
 function listing(lines) {
   const indent = Math.min(...lines.filter(({ text }) => text.trim()).map(({ text }) => text.search(/\S/)));
   const line = ({ number, text, isMarked }, nth) => {
-    // Half the indentation leaves a phone more of each line.
+    // Halve the indentation so that more of each line fits on a phone.
     const code = escape(text.slice(indent).replace(/^ +/, (spaces) => spaces.slice(spaces.length / 2)));
     return `${nth > 0 && lines[nth - 1].number + 1 < number ? "⋯\n" : ""}${isMarked ? `<mark>${code}</mark>` : code}`;
   };
@@ -40,7 +40,7 @@ function step({ steps, notes, term, after }, place, address) {
     result && `<p class="note-result">${result}</p>`,
     note.answer,
   ].join("");
-  // The card has its own sections.
+  // Remove the summary card, which is rendered in separate sections.
   const text = note.text.replace(/<details.*<\/details>|<dl class="summary">.*<\/dl>/s, "");
   return `<li class="note">
 <h3>${link(address, steps[place].heading.replace(/<\/?a\b[^>]*>/g, ""))}</h3>
@@ -52,7 +52,7 @@ ${told && `<div class="note-told">${told}</div>`}
 
 /**
  * @param {import("./lessons.mjs").Lesson} lesson
- * @param {string} before what stands before a step's id in its address
+ * @param {string} before the route prefix that precedes each step id
  */
 export function notes(lesson, before) {
   const steps = lesson.notes.map((_, place) => step(lesson, place, `${before}/${lesson.steps[place].id}`));
