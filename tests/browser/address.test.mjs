@@ -28,7 +28,7 @@ pageTest("after a visit to the Lab, a lesson's address opens its question", { gu
   await next.locator(".guided .step:not(.cluster) #step-heading").waitFor();
 });
 
-pageTest("#lab opens the debris, the shop outlasts a reload there, and another scene gets its step's address", { guided: true, hash: "#lab" }, async ({ page }) => {
+pageTest("#lab opens the debris scene, the shop scene survives a reload, and another scene sets its step's URL", { guided: true, hash: "#lab" }, async ({ page }) => {
   await address(page, "#home/debris");
   for (const arrive of [() => lab(page).selectOption("shop"), () => page.reload()]) {
     await arrive();
@@ -65,7 +65,7 @@ pageTest("the header's Lab has a lecture mode, and leads back to the earlier run
   await harm.waitFor();
 });
 
-pageTest("an exercise has an address while it is open, and gives way to the next one", { guided: true, hash: "#thruster/retry" }, async ({ page }) => {
+pageTest("an open exercise has its own URL, and closes on navigation", { guided: true, hash: "#thruster/retry" }, async ({ page }) => {
   const exercise = page.locator("dialog[open] .write");
   await page.locator("#step-heading").waitFor();
   await go(page, "#write=lamport");
@@ -83,7 +83,7 @@ pageTest("an exercise has an address while it is open, and gives way to the next
   await page.waitForFunction(() => location.hash === "#ghost/power-off" && /lease|fenc/i.test(document.title));
 });
 
-pageTest("the sandbox opens on its own text after a lesson's program", { guided: true, hash: "#ntp", released: ["d223fa9d/ntp"] }, async ({ page }) => {
+pageTest("the sandbox opens with its own program after a lesson's program was shown", { guided: true, hash: "#ntp", released: ["d223fa9d/ntp"] }, async ({ page }) => {
   await button(page, "Whole program").click();
   await eventually.match(() => code(page).text(), /offset/);
   await fromCode(page, "Sandbox");
@@ -129,14 +129,14 @@ pageTest("a new address closes the menu, and hides the old picture while its les
   await picture.waitFor();
 });
 
-pageTest("an embedded puzzle goes on in the Lab of a new tab", { guided: true, hash: "?embed#step/oven" }, async ({ page }) => {
+pageTest("an embedded puzzle continues in the Lab in a new tab", { guided: true, hash: "?embed#step/oven" }, async ({ page }) => {
   const [lab] = await Promise.all([page.waitForEvent("popup"), page.getByRole("button", { name: "Open in the Lab" }).click()]);
   await lab.locator(".lab-stage").getByRole("button", { name: /^Oven/ }).first().waitFor();
   await eventually.doesNotMatch(() => lab.locator("body").innerText(), /The link|assertion in/);
   await lab.close();
 });
 
-pageTest("free play goes on from a lesson's program in the Lab", { guided: true, hash: "#paxos/mend-acceptor" }, async ({ page }) => {
+pageTest("free play in the Lab continues from a lesson's program", { guided: true, hash: "#paxos/mend-acceptor" }, async ({ page }) => {
   await page.locator(".stage-caption", { hasText: "Two cities are chosen" }).waitFor();
   await toLab(page);
   await page.getByRole("button", { name: "Free play" }).click();

@@ -36,7 +36,7 @@ async function shorten(page, share) {
 for (const [width, height] of firstUnlessAll([[390, 844], [1440, 900]])) {
   const options = { guided: true, viewport: { width, height } };
 
-  pageTest(`a choice and a drag bring both twins on target, at ${width} px`, { ...options, hash: "#thruster/on-target", released: ["2acc4a78/thruster"] }, async ({ page, expectAccessible }) => {
+  pageTest(`choosing an option and dragging the timeout solves both comparison runs, at ${width} px`, { ...options, hash: "#thruster/on-target", released: ["2acc4a78/thruster"] }, async ({ page, expectAccessible }) => {
     const text = () => page.locator(".instrument-twin caption").textContent();
     await page.locator(".controls").getByText("say “done”").click();
     await eventually.match(text, /command is lost: 2 burns ✓.*answer is lost: 3 burns ✕/);
@@ -46,7 +46,7 @@ for (const [width, height] of firstUnlessAll([[390, 844], [1440, 900]])) {
     await expectAccessible();
   });
 
-  pageTest(`a fuse on plain lanes is dragged below the round trip, at ${width} px`, { ...options, ...BLANK }, async ({ context, another }) => {
+  pageTest(`dragging a timeout below the round-trip time on plain lanes causes a second burn, at ${width} px`, { ...options, ...BLANK }, async ({ context, another }) => {
     await context.route(/lessons\/thruster\.md/, (route) => route.fulfill({ body: LANES }));
     const page = await another({ hash: "#thruster/look" });
     const text = () => page.locator(".stage-outcomes > p").textContent();

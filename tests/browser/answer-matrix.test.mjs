@@ -5,7 +5,7 @@ import { button, eventually } from "./words.mjs";
 
 const HEADINGS = ["Else: low latency", "Else: consistent", "Partition: available", "Partition: consistent"];
 
-pageTest("a cell of the matrix is chosen by keys, and the right one is marked", { guided: true, hash: "#two-questions/place" }, async ({ page, expectAccessible }) => {
+pageTest("a matrix cell can be chosen with the keyboard, and the correct cell is marked", { guided: true, hash: "#two-questions/place" }, async ({ page, expectAccessible }) => {
   await button(page, "PA/EL").waitFor();
   await eventually.deepEqual(() => page.locator(".answer-matrix th").allInnerTexts(), HEADINGS);
   await expectAccessible();

@@ -39,7 +39,7 @@ for (const viewport of firstUnlessAll([{ width: 390, height: 844 }, { width: 144
   });
 }
 
-pageTest("a double click ends with the beats, and a fix's lines leave the picture free", { guided: true, beats: true, hash: "#crdts/late-count", viewport: { width: 390, height: 844 } }, async ({ page }) => {
+pageTest("a double click on the last beat does not skip the step, and the offered fixes do not cover the picture", { guided: true, beats: true, hash: "#crdts/late-count", viewport: { width: 390, height: 844 } }, async ({ page }) => {
   const last = page.locator(".beat-dots > .is-shown:last-child");
   while (!(await last.count())) await page.locator(".beat-next").click();
   // The step's own Next button appears at the same position after the first click.

@@ -35,7 +35,7 @@ async function withDrawing(another) {
   return [page, await drawn(page)];
 }
 
-pageTest("an address asks for all its modules before the main one has come, and for no other screen's", VISITOR, async ({ context, page, url }) => {
+pageTest("a screen requests all its modules before the main module arrives, and none of another screen's", VISITOR, async ({ context, page, url }) => {
   const judge = FILES.filter((name) => name.startsWith("judge-"));
   for (const [hash, wanted, shown] of [
     ["", chunksOf("play"), "main .play-world"],
@@ -62,7 +62,7 @@ pageTest("an address asks for all its modules before the main one has come, and 
   }
 });
 
-pageTest("the rest comes when the page is idle, so that the other screens open without the server's modules", { guided: true }, async ({ context, page }) => {
+pageTest("remaining modules are prefetched when idle, so other screens open without further module downloads", { guided: true }, async ({ context, page }) => {
   const loaded = () => page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name.split("/").at(-1)));
   const rest = FILES.filter((name) => /^(chunk|judge)-/.test(name));
   await eventually.deepEqual(() => loaded().then((names) => rest.filter((name) => !names.includes(name))), []);
@@ -73,7 +73,7 @@ pageTest("the rest comes when the page is idle, so that the other screens open w
   }
 });
 
-pageTest("a slow chunk gets a progress bar with its name, and another choice meanwhile wins", VISITOR, async ({ context, another, expectAccessible }) => {
+pageTest("a slow chunk shows a labelled progress bar, and does not override a later navigation", VISITOR, async ({ context, another, expectAccessible }) => {
   const release = await hold(context, ONLY_SESSION);
   const page = await another({});
   await section(page, "Course").click();
@@ -88,7 +88,7 @@ pageTest("a slow chunk gets a progress bar with its name, and another choice mea
   await page.locator(".course main").waitFor();
 });
 
-pageTest("a chunk that fails is tried again, and nothing is lost", { ...VISITOR, expectProblems: true }, async ({ context, another }) => {
+pageTest("a failed chunk can be retried without losing work", { ...VISITOR, expectProblems: true }, async ({ context, another }) => {
   await context.route(ONLY_SESSION, (route) => route.fulfill({ status: 503, body: "no" }));
   const [page, figure] = await withDrawing(another);
   await section(page, "Course").click();
@@ -106,7 +106,7 @@ pageTest("a chunk that fails is tried again, and nothing is lost", { ...VISITOR,
   assert.deepEqual([await drawn(page), await card(page).count()], [figure, 0]);
 });
 
-pageTest("a tab from before a deployment says so, and reloads to where it was going, with its work", { ...VISITOR, expectProblems: true }, async ({ context, another }) => {
+pageTest("a tab opened before a deployment shows a notice, reloads to the requested screen and keeps its work", { ...VISITOR, expectProblems: true }, async ({ context, another }) => {
   await context.route(ONLY_SESSION, (route) => route.fulfill({ status: 404, body: "no" }));
   const [page, figure] = await withDrawing(another);
   const newer = readFileSync(join(DIST, "index.html"), "utf8").replace(/(lightcone-build" content=")\w+/, "$1new");
@@ -120,7 +120,7 @@ pageTest("a tab from before a deployment says so, and reloads to where it was go
   await eventually.deepEqual(() => drawn(page), figure);
 });
 
-pageTest("a host that sends no application/wasm runs Step and a lesson", VISITOR, async ({ context, another }) => {
+pageTest("Step and lessons work when the server does not send the application/wasm type", VISITOR, async ({ context, another }) => {
   await context.route(/\.wasm/, (route) => route.fulfill({ contentType: "application/octet-stream", path: join(DIST, route.request().url().split("/").at(-1)) }));
   const page = await another({ hash: "#step" });
   await page.locator(".game-caption").waitFor();
@@ -141,7 +141,7 @@ pageTest("a puzzle that has just loaded does not overwrite the address of the ne
   await page.locator(".sketch").waitFor();
 });
 
-pageTest("without init() the class throws an error that names it, and the front page goes on", { guided: true }, async ({ page }) => {
+pageTest("using the class before init() throws an error that mentions init(), and the front page keeps working", { guided: true }, async ({ page }) => {
   const [refusals, turns] = await page.evaluate(async () => {
     const { default: init, Lightcone } = await import(new URL("lightcone.js", location.href).href);
     const early = await Promise.allSettled([async () => new Lightcone("crossed-letters"), async () => Lightcone.scenes()].map((call) => call()));

@@ -82,7 +82,7 @@ for (const [width, height, pointer] of [[1440, 900, MOUSE], [390, 844, FINGER]])
     await row(page, /^Vega, follower.*log: none/).waitFor();
   });
 
-  pageTest(`a message shows its fields, and is lost from there, at ${width} px`, at("#cluster"), async ({ page }) => {
+  pageTest(`a message's details show its fields and let the user drop it, at ${width} px`, at("#cluster"), async ({ page }) => {
     await tap(large(page, "Write"));
     await handControls(page, isFinger).goTo(0.21);
     await tap(row(page, /^“x=11” from Vega to Draco/));
@@ -95,7 +95,7 @@ for (const [width, height, pointer] of [[1440, 900, MOUSE], [390, 844, FINGER]])
     await row(page, /^Cygnus: candidate, term 2/).waitFor();
   });
 
-  if (ALL || !isFinger) pageTest(`a one-way cut and a lost message each keep a copy from one follower, at ${width} px`, at("#cluster"), async ({ page }) => {
+  if (ALL || !isFinger) pageTest(`a one-way cut and a lost message each stop an entry from reaching one follower, at ${width} px`, at("#cluster"), async ({ page }) => {
     const hand = handControls(page, isFinger);
     await page.getByRole("button", { name: "Lanes", exact: true }).click();
     await tap(large(page, "More"));
@@ -112,7 +112,7 @@ for (const [width, height, pointer] of [[1440, 900, MOUSE], [390, 844, FINGER]])
     await row(page, /^Lyra.*log: none/).waitFor();
   });
 
-  if (ALL) pageTest(`a goal is solved with the hand controls at ${width} px`, at("#course"), async ({ page }) => {
+  if (ALL) pageTest(`a goal can be solved with the manual controls at ${width} px`, at("#course"), async ({ page }) => {
     await page.route(/lessons\/adversary\.md/, (route) => route.fulfill({ body: GOAL }));
     await page.evaluate(() => (location.hash = "#adversary"));
     await page.locator(".hand select").waitFor();
@@ -123,7 +123,7 @@ for (const [width, height, pointer] of [[1440, 900, MOUSE], [390, 844, FINGER]])
   });
 }
 
-pageTest("the cluster opens running, and keys act on it, in the world view too", { guided: true, hash: "#cluster", reducedMotion: "no-preference" }, async ({ page }) => {
+pageTest("the cluster starts running and can be controlled by keyboard, including in the World view", { guided: true, hash: "#cluster", reducedMotion: "no-preference" }, async ({ page }) => {
   const button = (name) => page.getByRole("button", { name, exact: true });
   await row(page, /^“heartbeat” from Vega/).first().waitFor();
   await until(async () => (await seconds(page)) > 0.4, "time passes");

@@ -20,7 +20,7 @@ const point = (page, lane, at) =>
     return { x: box.x + (box.width * at) / 9, y: box.y + box.height / 2 };
   }, [lane, at]);
 
-pageTest("a flip shrinks the cone, a drag saves Draco, and both outlast a reload", { ...LAPTOP, reducedMotion: "no-preference" }, async ({ page, expectAccessible }) => {
+pageTest("enabling a fault shrinks the cone, drawing a message saves Draco, and both survive a reload", { ...LAPTOP, reducedMotion: "no-preference" }, async ({ page, expectAccessible }) => {
   const cone = () => page.evaluate(() => document.querySelector(".debris-sheet .cone path").getAttribute("d"));
   const whole = await cone();
   // Control the animation clock, so that a slow machine cannot skip the intermediate frame.
@@ -61,7 +61,7 @@ pageTest("a flip shrinks the cone, a drag saves Draco, and both outlast a reload
   await eventually.equal(() => ticks(page), 2);
 });
 
-pageTest("a finger draws, taps twice and moves the partition, with the picture in sight", PHONE, async ({ page, context, expectAccessible }) => {
+pageTest("touch input draws messages by dragging or with two taps, and moves the partition, while the picture stays visible", PHONE, async ({ page, context, expectAccessible }) => {
   const session = await context.newCDPSession(page);
   const swipe = async (from, to) => {
     for (const [type, ...touchPoints] of [["touchStart", from], ["touchMove", to], ["touchEnd"]]) await session.send("Input.dispatchTouchEvent", { type, touchPoints });
@@ -88,7 +88,7 @@ pageTest("a finger draws, taps twice and moves the partition, with the picture i
   await session.detach();
 });
 
-pageTest("the harness stops, goes on, counts as the manual's command does, and opens a counterexample", LAPTOP, async ({ page, expectAccessible }) => {
+pageTest("the clock test pauses, resumes, matches the counts of the manual's command, and opens a counterexample", LAPTOP, async ({ page, expectAccessible }) => {
   await page.evaluate(() => {
     const stop = new MutationObserver(() => {
       if (!(document.querySelector(".harness progress")?.value > 0)) return;

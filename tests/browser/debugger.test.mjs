@@ -69,7 +69,7 @@ for (const viewport of firstUnlessExtended([{ width: 390, height: 844 }, { width
   });
 }
 
-pageTest("an event of the picture tints its branch", { guided: true, hash: "#sandbox" }, async ({ page }) => {
+pageTest("selecting an event in the picture highlights the branch that it executed", { guided: true, hash: "#sandbox" }, async ({ page }) => {
   await code(page).fill(COUNTER);
   await page.getByRole("button", { name: /^Server.*count/ }).waitFor();
   await page.locator(".pic [aria-describedby=picture-says]").focus();
@@ -83,7 +83,7 @@ pageTest("an event of the picture tints its branch", { guided: true, hash: "#san
   await eventually.match(async () => (await page.locator(".cm-line.ran .skipped").allTextContents()).join(""), /^[{ ]*net\.timer\("ask", 50\)/);
 });
 
-pageTest("on a phone, folds bring a far arm and its helper into sight", { guided: true, hash: "#sandbox", viewport: { width: 390, height: 844 } }, async ({ page, expectAccessible }) => {
+pageTest("on a phone, folding makes a distant match arm and its helper visible together", { guided: true, hash: "#sandbox", viewport: { width: 390, height: 844 } }, async ({ page, expectAccessible }) => {
   const filler = "// More\n".repeat(20);
   await code(page).fill(`// nodes: Ada, Bo
 enum Message { Ping }

@@ -28,7 +28,7 @@ async function type(page, text) {
 }
 
 for (const [device, options] of [[mouse, DRAW], [finger, PHONE]]) {
-  pageTest(`a ${device.name} draws, moves, names and deletes, and stamps follow its drag`, options, async ({ page, expectAccessible }) => {
+  pageTest(`a ${device.name} can draw, move, rename and delete, and timestamps update during a drag`, options, async ({ page, expectAccessible }) => {
     const [at, { tap, drag }] = [await clear(page), await device(page)];
     const message = ["a on P, 1 0 0", "Message from a to b"];
     await drag(at(0, 1), at(1, 5));
@@ -59,7 +59,7 @@ for (const [device, options] of [[mouse, DRAW], [finger, PHONE]]) {
   });
 }
 
-pageTest("keys draw, move, label and lose a message", DRAW, async ({ page }) => {
+pageTest("the keyboard can draw, move, label and drop a message", DRAW, async ({ page }) => {
   await clear(page);
   const press = async (keys) => {
     for (const key of keys.split(" ")) await page.locator(".sketch").press(key);
@@ -73,7 +73,7 @@ pageTest("keys draw, move, label and lose a message", DRAW, async ({ page }) => 
   await shows(page, "a on P, 1 0 0", "b on R, 0 0 1");
 });
 
-pageTest("files and links carry the figure in black and white", { ...DRAW, permissions: ["clipboard-read", "clipboard-write"] }, async ({ page, another }) => {
+pageTest("exported files and links preserve the black-and-white setting", { ...DRAW, permissions: ["clipboard-read", "clipboard-write"] }, async ({ page, another }) => {
   await mouse(page).tap((await clear(page))(1, 3));
   await choose(page, "Export", "In black and white");
   const saved = async (item) => {
@@ -132,12 +132,12 @@ pageTest("no figure is lost to a second tab, a link, Clear or a full storage", D
   await eventually.ok(() => page.evaluate(() => Object.values(localStorage).some((text) => text.includes("P, Q, R, S, T, U, V"))));
 });
 
-pageTest("a tool's lines are drawn too", DRAW, async ({ page }) => {
+pageTest("timestamped log lines are drawn as messages", DRAW, async ({ page }) => {
   await (await openSource(page)).fill("10:00:01.100 a -> b: INVITE\n10:00:01.200 b -> a: OK");
   await eventually.equal(() => page.locator(".sketch .arrow").count(), 2);
 });
 
-if (ALL) pageTest("a figure that is opened as a run keeps its stamps", DRAW, async ({ page }) => {
+if (ALL) pageTest("a figure opened as a run keeps its Lamport timestamps", DRAW, async ({ page }) => {
   await page.locator("#boot").waitFor({ state: "detached" });
   await choose(page, "Stamps", "Lamport");
   await page.evaluate(() => {
@@ -155,7 +155,7 @@ if (ALL) pageTest("a figure that is opened as a run keeps its stamps", DRAW, asy
   await eventually.doesNotMatch(() => page.url(), /#draw/);
 });
 
-pageTest("the view has an address, and the browser's Back and Leave Draw leave it", { guided: true, hash: "#thruster/2" }, async ({ page }) => {
+pageTest("Draw has its own URL, and both the browser's Back button and Leave Draw exit it", { guided: true, hash: "#thruster/2" }, async ({ page }) => {
   const view = page.getByRole("main", { name: "Draw" });
   await page.evaluate(() => (location.hash = "#draw"));
   await view.waitFor();
@@ -186,7 +186,7 @@ function give(page, text, name) {
   }, [text, name]);
 }
 
-pageTest("pasted and dropped diagrams are drawn and kept, and a history gets its verdict", DRAW, async ({ page, expectAccessible }) => {
+pageTest("pasted and dropped diagrams are drawn and saved, and a history can be checked for consistency", DRAW, async ({ page, expectAccessible }) => {
   const [events, report] = [page.locator(".sketch .event"), page.locator(".draw-report")];
   const mermaid = "sequenceDiagram\nloop <img src=x> daily\nA->>B: ask\nend";
   await page.locator("#boot").waitFor({ state: "detached" });

@@ -20,7 +20,7 @@ const holds = (page, text) => eventually.equal(() => code(page).text(), text);
 
 const sandboxTest = sharedPageTests(SANDBOX);
 
-sandboxTest("keys indent, close brackets, comment and undo, and none is a shortcut of the page", async ({ page }) => {
+sandboxTest("keys indent, close brackets, comment and undo without triggering page shortcuts", async ({ page }) => {
   const editor = code(page);
   await editor.fill("a\nbö😀\nc\nd");
   await editor.select(3, 8);
@@ -45,7 +45,7 @@ sandboxTest("keys indent, close brackets, comment and undo, and none is a shortc
   assert.equal(await page.locator("dialog[open]").count(), 0);
 });
 
-sandboxTest("Escape, then Tab, leaves the editor, and Tab passes it until it is used", async ({ page }) => {
+sandboxTest("Escape followed by Tab leaves the editor, and Tab moves past it until it is used", async ({ page }) => {
   const hasFocus = () => page.evaluate(() => document.activeElement.localName === "code-editor");
   await code(page).fill("a");
   await code(page).select(0);
@@ -56,7 +56,7 @@ sandboxTest("Escape, then Tab, leaves the editor, and Tab passes it until it is 
   await holds(page, "a");
 });
 
-sandboxTest("search replaces, and its field takes the page's shortcuts as letters", async ({ page, expectAccessible }) => {
+sandboxTest("search and replace works, and typing in its fields does not trigger page shortcuts", async ({ page, expectAccessible }) => {
   await code(page).fill("tire tire");
   await code(page).press("ControlOrMeta+f");
   await page.keyboard.type("tire");
@@ -67,7 +67,7 @@ sandboxTest("search replaces, and its field takes the page's shortcuts as letter
   await page.keyboard.press("Escape");
 });
 
-sandboxTest("New gives a skeleton that runs, and undo does not bring the former text into it", async ({ page }) => {
+sandboxTest("New creates a skeleton that runs, and undo does not restore the previous program", async ({ page }) => {
   await code(page).fill("// Mine");
   await button(page, "New").click();
   await says(page, HELD);
@@ -76,7 +76,7 @@ sandboxTest("New gives a skeleton that runs, and undo does not bring the former 
   assert.equal(await page.locator(".program-verdict .warns").count(), 0);
 });
 
-sandboxTest("several mistakes are marked at once, also those that a help names", async ({ page }) => {
+sandboxTest("several errors are marked at once, including those mentioned in help text", async ({ page }) => {
   await code(page).fill("😀 one\nfine\n😀 two\nthree");
   await says(page, "Line 1:");
   const mistakes = [{ line: 1, column: 3, what: "", help: "`two` (line 3), `gone` (line 99)" }, { line: 4, column: 0, what: "", help: "" }];
@@ -84,7 +84,7 @@ sandboxTest("several mistakes are marked at once, also those that a help names",
   assert.deepEqual([await code(page).lines("failed"), await code(page).wrong()], [[1, 3, 4], ["one", "two"]]);
 });
 
-sandboxTest("completion knows the manual's net, and the text's own fields, methods and variants", async ({ page }) => {
+sandboxTest("completion offers the documented net API and the program's own fields, methods and variants", async ({ page }) => {
   const text = SKELETON.replace("heard: usize,", "heard: usize, disk: Disk,").replace("Hello,", "Hello, Ask { term: u64 },") + "#[derive(Default)]\nstruct Disk { term: u64 }\n";
   const at = text.indexOf("match message");
   const offered = () => page.locator(".cm-completionLabel").allTextContents();
@@ -106,7 +106,7 @@ sandboxTest("completion knows the manual's net, and the text's own fields, metho
   await holds(page, text.replace("match message", "net.send_others$&"));
 });
 
-sandboxTest("What can I write? shows the manual's tables, and stays while one types", async ({ page, expectAccessible }) => {
+sandboxTest("the reference panel shows the manual's tables, and stays open during typing", async ({ page, expectAccessible }) => {
   await button(page, "What can I write?").click();
   const reference = page.getByRole("complementary", { name: "What can I write?" });
   for (const name of ["random(n)", "// ends: 5 s"]) await reference.getByRole("cell", { name, exact: true }).waitFor();
@@ -118,7 +118,7 @@ sandboxTest("What can I write? shows the manual's tables, and stays while one ty
   await reference.waitFor({ state: "hidden" });
 });
 
-sandboxTest("the divider is dragged and moved by keys, and keeps its place", async ({ page }) => {
+sandboxTest("the divider moves by mouse and keyboard, and its position survives a reload", async ({ page }) => {
   const divider = page.getByRole("separator", { name: "Width of the editor" });
   const width = async () => (await page.locator(".program-text").boundingBox()).width;
   const isNear = (wanted) => eventually.ok(async () => Math.abs((await width()) - wanted) < 2, `${wanted} px`);
@@ -139,7 +139,7 @@ sandboxTest("the divider is dragged and moved by keys, and keeps its place", asy
 
 const asMac = () => Object.defineProperty(navigator, "platform", { value: "MacIntel" });
 
-pageTest("on a Mac both Cmd+Enter and Ctrl+Enter run the text", { ...SANDBOX, before: asMac }, async ({ page }) => {
+pageTest("on a Mac both Cmd+Enter and Ctrl+Enter run the program", { ...SANDBOX, before: asMac }, async ({ page }) => {
   await code(page).fill("a");
   const editor = page.locator("code-editor");
   await editor.evaluate((it) => it.addEventListener("run", () => (it.runs = (it.runs ?? 0) + 1)));
@@ -150,7 +150,7 @@ pageTest("on a Mac both Cmd+Enter and Ctrl+Enter run the text", { ...SANDBOX, be
   assert.equal(await code(page).text(), "a");
 });
 
-pageTest("an excerpt is coloured, and stays text", { guided: true, hash: "#ntp", released: ["d223fa9d/ntp"] }, async ({ page }) => {
+pageTest("an excerpt is syntax-highlighted and not parsed as HTML", { guided: true, hash: "#ntp", released: ["d223fa9d/ntp"] }, async ({ page }) => {
   await page.locator(".excerpt span[style]").first().waitFor();
   const made = await page.evaluate(() => {
     const excerpt = document.body.appendChild(Object.assign(document.createElement("code-excerpt"), { textContent: "let a = 1;\n<b>" }));
@@ -159,7 +159,7 @@ pageTest("an excerpt is coloured, and stays text", { guided: true, hash: "#ntp",
   assert.deepEqual(made, ["let a = 1;\n<b>", null, "var(--accent)"]);
 });
 
-pageTest("the plain field works without the script, which takes over text and caret when it comes", BLANK, async ({ context, another }) => {
+pageTest("the textarea works before the editor loads, and the editor keeps its text and caret", BLANK, async ({ context, another }) => {
   const { promise: isWanted, resolve: deliver } = deferred();
   await context.route(/editor\.js/, (route) => isWanted.then(() => route.continue()));
   const page = await another({ hash: "#course" });
@@ -185,7 +185,7 @@ function deferred() {
   return { promise: new Promise((done) => (resolve = done)), resolve };
 }
 
-sandboxTest("the script opens with the licence of each package in it", () => {
+sandboxTest("the editor bundle starts with the licence of each bundled package", () => {
   const [notice] = readFileSync(join(DIST, "editor.js"), "utf8").split("*/");
   const { dependencies } = JSON.parse(readFileSync(new URL("../../www/editor/package.json", import.meta.url), "utf8"));
   for (const words of [...Object.keys(dependencies), "style-mod", "Permission is hereby granted"]) assert.ok(notice.includes(words), words);

@@ -203,7 +203,7 @@ hostTest("a dialog offers the manual's frame and script, and neither it nor its 
   assert.equal(await scrolled(host), 0);
 });
 
-hostTest("in a framed figure a click selects, a swipe scrolls, and a finger drags sideways or after a rest", async (host) => {
+hostTest("in an embedded figure a click selects, a swipe scrolls, and a sideways move or long press drags", async (host) => {
   const { page, frame } = host;
   await open(host, "draw");
   await follow(host, "Draw");
@@ -233,7 +233,7 @@ hostTest("in a framed figure a click selects, a swipe scrolls, and a finger drag
 });
 
 for (const [address, screen, main] of ALL ? [...SCREENS, ...MORE_SCREENS] : SCREENS) {
-  hostTest(`${address} fits a low frame, reports a height that settles, and lets a swipe scroll the host`, async (host) => {
+  hostTest(`${address} fits a short frame, reports a stable height, and lets a swipe scroll the host`, async (host) => {
     await scroll(host, 0);
     await open(host, address);
     assert.deepEqual([(await told(host)).ready, (await told(host)).screen, await scrolled(host)], [true, screen, 0]);
@@ -310,7 +310,7 @@ hostTest("a problem reports done, and its fields scroll only the frame", async (
   await eventually.equal(async () => (await told(host)).done, true);
 });
 
-hostTest("the height follows a fold that opens and closes", async (host) => {
+hostTest("the frame resizes when a section is expanded and collapsed", async (host) => {
   await scroll(host, ABOVE);
   await open(host, "thruster/summary");
   await follow(host, "the summary");
@@ -323,14 +323,14 @@ hostTest("the height follows a fold that opens and closes", async (host) => {
 });
 
 if (ALL) {
-  hostTest("a lecture's height settles too", async (host) => {
+  hostTest("the frame's height stabilises in lecture mode", async (host) => {
     await open(host, "thruster/retry/show");
     await follow(host, "a lecture");
   });
 
   for (const file of readdirSync(new URL("../../www/lessons", import.meta.url))) {
     const [lesson, ids] = [file.replace(".md", ""), [...read(`www/lessons/${file}`).matchAll(/^## .*\{#([\w-]+)\}/gm)].map(([, id]) => id)];
-    hostTest(`two steps of ${lesson} keep their picture and their main button in a low frame`, async (host) => {
+    hostTest(`two steps of ${lesson} keep their picture and main button visible in a short frame`, async (host) => {
       await scroll(host, ABOVE);
       await fix(host, 460);
       for (const id of new Set([ids[0], ids[ids.length >> 1]])) {

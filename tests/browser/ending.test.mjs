@@ -8,7 +8,7 @@ import { button, copied, eventually } from "./words.mjs";
 const FRAME = { width: 760, height: 460 };
 const WON = { guided: true, query: "?embed", hash: "#step/oven/d0.1.1-d0.1.0", waitFor: ".game-sheet .harm", viewport: FRAME };
 
-pageTest("a win fits a low frame, and gives a picture and a link to the unsolved puzzle", WON, async ({ page, expectAccessible }) => {
+pageTest("a solved puzzle fits a short frame, and offers a picture and a link to the unsolved puzzle", WON, async ({ page, expectAccessible }) => {
   await eventually.ok(async () => {
     const [cards, bar] = await Promise.all([".game-front", ".game-bar"].map((it) => page.locator(it).boundingBox()));
     return cards.y + cards.height <= bar.y + 1 && bar.y + bar.height <= FRAME.height;
@@ -29,7 +29,7 @@ pageTest("Share names the puzzle, and copies its link, the game and a frame with
   }
 });
 
-pageTest("the cue for more text has a line of its own below the rules, at both widths", { guided: true, hash: "#step/orders", waitFor: ".game-rules li" }, async ({ page }) => {
+pageTest("the scroll hint has its own line below the rules, at desktop and phone widths", { guided: true, hash: "#step/orders", waitFor: ".game-rules li" }, async ({ page }) => {
   for (const width of [1440, 390]) {
     await page.setViewportSize({ width, height: 500 });
     const room = () => page.locator(".game-text:is(.has-above, .has-below)").evaluate((text) => {

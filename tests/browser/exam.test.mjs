@@ -16,7 +16,7 @@ const link = (page, name) => page.getByRole("main").getByRole("link", { name });
 
 const EXAM = { guided: true, hash: "#practice/exam/7/small/lamport,vector,cut", waitFor: ".problem .lane" };
 
-pageTest("an exam outlives a reload and a second tab, is marked at its end, and prints with its key", EXAM, async ({ page, another, expectAccessible }) => {
+pageTest("an exam survives a reload, syncs with a second tab, is marked when finished, and prints with its answer key", EXAM, async ({ page, another, expectAccessible }) => {
   const { answer } = JSON.parse(execFileSync(CLI, ["practice", "lamport", "--seed", "7", "--size", "small", "--json"], { encoding: "utf8" }));
   for (const [event, stamp] of Object.entries(answer)) await page.getByRole("textbox", { name: `Stamp of ${event}` }).press(`${stamp}`);
   await page.keyboard.press("Enter");
@@ -92,7 +92,7 @@ pageTest("the map, its search, a recap and a summary lead to Practice, and an ex
   await page.getByRole("heading", { name: "Is this cut consistent?" }).waitFor();
 });
 
-pageTest("an exam for the room prints without its seeds, and its key apart, also from its file", { guided: true, hash: "#teach", waitFor: ".to-exam" }, async ({ page, expectAccessible }) => {
+pageTest("a paper exam prints without its seeds, has a separate answer key, and can be restored from its file", { guided: true, hash: "#teach", waitFor: ".to-exam" }, async ({ page, expectAccessible }) => {
   const printed = async () => {
     await page.getByRole("button", { name: "Print", disabled: false }).waitFor();
     await page.emulateMedia({ media: "print" });
@@ -139,7 +139,7 @@ pageTest("an exam for the room prints without its seeds, and its key apart, also
   }
 });
 
-pageTest("an exam warns that its key can be lost, its first Print saves its file, and each printed page has its number, a name line and boxes for a pen", { guided: true, hash: "#teach/exam" }, async ({ page }) => {
+pageTest("an exam warns that its key can be lost, saves its file on the first Print, and prints page numbers, name lines and answer boxes", { guided: true, hash: "#teach/exam" }, async ({ page }) => {
   const files = [];
   const print = async () => {
     await page.evaluate(() => void (globalThis.print = () => (document.body.dataset.printed = "yes")));
