@@ -133,14 +133,14 @@ async function figureSizes() {
 }
 
 // This needs scrollbars that take room, as headless Firefox has them.
-firefoxTest("a figure keeps its size in a box with a fraction of a pixel", "#practice/vector/3", async (page) => {
+firefoxTest("a figure keeps its size in a container with fractional dimensions", "#practice/vector/3", async (page) => {
   await page.waitForSelector(".sketch .lane");
   assert.match((await page.evaluate(figureSizes)).join(", "), /^\d+ × \d+$/);
   await page.$eval(".sketch", (box) => (box.style.cssText += "; flex: none; width: 900.75px; height: 600.5px"));
   assert.deepEqual(await page.evaluate(figureSizes), ["900 × 600"]);
 });
 
-if (ALL) firefoxTest("runs have the native program's hashes", "", async (page) => {
+if (ALL) firefoxTest("trace hashes match the native program's", "", async (page) => {
   // Timers and retries, drifting clocks, and random delays.
   for (const scene of ["thruster", "clock-sync", "herd"]) {
     const [, native] = /^trace hash ([0-9a-f]{64})$/m.exec(execFileSync(CLI, ["run", scene], { encoding: "utf8" }));
@@ -160,7 +160,7 @@ const SINGLE = pathToFileURL(`${DOWNLOADS}/lightcone.html`).href;
 /** Clicks the button or tab with this text. */
 const press = (page, text) => page.locator(`button::-p-text(${JSON.stringify(text)})`).click();
 
-if (ALL) firefoxTest("the single file judges, counts the matrix and shares", "#write=lamport", async (page) => {
+if (ALL) firefoxTest("the single-file build judges an exercise, computes the fault matrix and creates a share link", "#write=lamport", async (page) => {
   await page.waitForSelector("::-p-text(Not written yet.)");
   await page.keyboard.press("Escape");
   await page.evaluate(() => (location.hash = "#thruster/start"));

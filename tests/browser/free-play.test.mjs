@@ -11,7 +11,7 @@ const says = (page, caption) => eventually.match(() => page.locator(".game-capti
 /** @param {Page} page @param {RegExp} name */
 const tap = (page, name) => page.getByRole("button", { name }).first().click();
 
-pageTest("the Lab's run and the sandbox's program are played on the board, which a reload keeps", async ({ page, expectAccessible }) => {
+pageTest("free play opens from the Lab and the sandbox, and its state survives a reload", async ({ page, expectAccessible }) => {
   await scene(page, "herd");
   await button(page, "Free play").dispatchEvent("click");
   await eventually.match(() => status(page), /up to 5 nodes, but this one has 13/);

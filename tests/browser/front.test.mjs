@@ -42,7 +42,7 @@ for (const [colorScheme, viewport] of [["light", { width: 1366, height: 657 }], 
   });
 }
 
-pageTest("the search finds a lesson by an italic term, without its file", visitor({ waitFor: null, html: "<!doctype html><link rel=icon href=data:,>" }), async ({ context, another }) => {
+pageTest("search finds a lesson by an italic term before the lesson file has loaded", visitor({ waitFor: null, html: "<!doctype html><link rel=icon href=data:,>" }), async ({ context, another }) => {
   await context.route("**/lessons/**", () => {});
   const page = await another({ hash: "#course" });
   await page.locator("#boot").waitFor({ state: "detached" });
@@ -53,7 +53,7 @@ pageTest("the search finds a lesson by an italic term, without its file", visito
   await page.getByText(/^Nothing was found/).waitFor();
 });
 
-pageTest("the shelf is folded until it is opened, and the search finds a lesson on it", visitor({ hash: "#course" }), async ({ page }) => {
+pageTest("More lessons is collapsed by default, and search finds a lesson in it", visitor({ hash: "#course" }), async ({ page }) => {
   const shown = () => page.locator(".shelf a:visible").count();
   await page.getByText("More lessons").waitFor();
   await eventually.equal(shown, 0);
@@ -65,7 +65,7 @@ pageTest("the shelf is folded until it is opened, and the search finds a lesson 
   await page.waitForURL(/#chaos-day\//);
 });
 
-pageTest("the front page leads to Step, Draw, the course and the teachers' page, and the eight switches keep their address", visitor(), async ({ page }) => {
+pageTest("the front page links to Step, Draw, Course and Teach, and #home/switches still opens its scene", visitor(), async ({ page }) => {
   await page.locator("#boot").waitFor({ state: "detached" });
   for (const [name, address] of [["Step the network", /#step/], ["Draw a run", /#draw$/], ["Take the course", /#course$/], ["For teachers", /#teach$/]]) {
     await page.evaluate(() => (location.hash = "#home"));
@@ -82,7 +82,7 @@ function storeLate() {
   globalThis.setTimeout = (then, millis, ...rest) => set(then, millis === 500 ? 600_000 : millis, ...rest);
 }
 
-pageTest("the front page leaves a session of the Lab as it is", { hash: "#thruster/start/lab", reducedMotion: "no-preference", before: storeLate }, async ({ page }) => {
+pageTest("visiting the front page does not change the Lab's session", { hash: "#thruster/start/lab", reducedMotion: "no-preference", before: storeLate }, async ({ page }) => {
   await step(page, 3);
   await page.evaluate(() => (location.hash = "#home"));
   await page.locator(".play-faults .switch").first().click();
@@ -103,7 +103,7 @@ pageTest("a lesson's address does not show the front page while the program load
   }
 });
 
-pageTest("a lecture is led by keys, and Escape leaves it", visitor(), async ({ page, expectAccessible }) => {
+pageTest("lecture mode is controlled by keyboard, and Escape exits it", visitor(), async ({ page, expectAccessible }) => {
   await page.locator("#boot").waitFor({ state: "detached" });
   await section(page, "Teach").click();
   await link(page, /^Lecture mode/).click();
@@ -134,7 +134,7 @@ pageTest("a lecture is led by keys, and Escape leaves it", visitor(), async ({ p
   await page.waitForURL(/#thruster\/retry\/show$/);
 });
 
-pageTest("a lesson can be left for the course while its table is measured", visitor({ hash: "#ghost/3", released: ["ghost"] }), async ({ page }) => {
+pageTest("the user can leave a lesson for the course map while its table is being computed", visitor({ hash: "#ghost/3", released: ["ghost"] }), async ({ page }) => {
   await page.locator(".answer").first().click();
   await page.locator(".board progress").waitFor();
   await page.getByRole("link", { name: "Course", exact: true }).click();
@@ -149,7 +149,7 @@ const TWO_SCENES = readFileSync(new URL("../system/course/two-scenes.md", import
 const HOST = `<!doctype html><link rel="icon" href="data:,"><main>Week 3</main>
 <script>addEventListener("message", ({ data }) => (globalThis.told = data.lightcone));</script>`;
 
-pageTest("a step that runs another scene keeps its lesson", visitor({ html: HOST }), async ({ page: host, context, another }) => {
+pageTest("a step that runs a different scene still belongs to its own lesson", visitor({ html: HOST }), async ({ page: host, context, another }) => {
   await context.route(/lessons\/thruster\.md/, (route) => route.fulfill({ body: TWO_SCENES }));
   const page = await another({ hash: "#thruster/1" });
   const question = page.getByRole("heading", { name: "Does Bob read the letter?" });

@@ -192,7 +192,7 @@ for (const [width, height] of [[390, 844], [1440, 900]]) {
     });
   }
 
-  if (ALL || !isFinger) test(`a tap on the same spot brings a message back whose label has moved, at ${width} px`, async ({ page }) => {
+  if (ALL || !isFinger) test(`a second tap on the same spot restores a lost message even if its label has moved, at ${width} px`, async ({ page }) => {
     await open(page, "code-review/weak-line");
     const [pointer, label] = [await pointerOf(page, isFinger), page.locator(".of-message[aria-label*='buy 1']").first()];
     const spot = await middle(label);
@@ -203,7 +203,7 @@ for (const [width, height] of [[390, 844], [1440, 900]]) {
     await eventually.match(() => label.getAttribute("aria-label"), /^Lose/);
   });
 
-  if (isFinger) test("the reply to a miss covers no control", async ({ page }) => {
+  if (isFinger) test("feedback on a failed attempt covers no control", async ({ page }) => {
     await open(page, "ghost/raise-the-fence");
     await page.getByText("gives up", { exact: true }).click();
     await page.locator(".miss p").waitFor();
@@ -212,7 +212,7 @@ for (const [width, height] of [[390, 844], [1440, 900]]) {
     assert.ok(miss.y + miss.height <= controls.y);
   });
 
-  if (isFinger) test("the reply to a missed drag leaves the picture in its place, be it longer or shorter than the prose", async ({ page }) => {
+  if (isFinger) test("feedback on a failed drag does not move the picture, whether it is longer or shorter than the step's text", async ({ page }) => {
     for (const step of ["cascade/trade-off", "cascade/bulkhead"]) {
       await open(page, step);
       const before = await page.locator(".guided-stage").boundingBox();
@@ -222,7 +222,7 @@ for (const [width, height] of [[390, 844], [1440, 900]]) {
     }
   });
 
-  if (ALL || !isFinger) test(`a run that plays stands while its picture is held, at ${width} px`, async ({ page }) => {
+  if (ALL || !isFinger) test(`playback pauses while the pointer is held down on the picture, at ${width} px`, async ({ page }) => {
     await page.evaluate(() => (location.hash = "#cluster"));
     await page.locator(".instrument-target[data-node=S5]").waitFor();
     const [pointer, canvas] = [await pointerOf(page, isFinger), page.locator(".instrument canvas")];

@@ -5,7 +5,7 @@ import { pageTest } from "./harness.mjs";
 import { tab } from "./lab.mjs";
 import { eventually, scene } from "./words.mjs";
 
-pageTest("a guide opens from Teach when it is asked for, and its links lead to their sections", { guided: true }, async ({ page, expectAccessible }) => {
+pageTest("a guide loads on demand from Teach, and its links scroll to their sections", { guided: true }, async ({ page, expectAccessible }) => {
   const fetched = () => page.evaluate(() => performance.getEntriesByType("resource").flatMap((it) => /guides\/(\w+)/.exec(it.name)?.[1] ?? []));
   await page.evaluate(() => (location.hash = "#teach"));
   const link = page.locator(".teach-guides").getByRole("link", { name: "Writing lessons" });
@@ -29,7 +29,7 @@ pageTest("a guide opens from Teach when it is asked for, and its links lead to t
   await page.locator("article pre", { hasText: "package_name: rawzip" }).waitFor();
 });
 
-pageTest("Help leads to the Lab's guide, and the address of a moved section to its new place", async ({ page }) => {
+pageTest("Help links to the Lab's guide, and the URL of a moved section redirects", async ({ page }) => {
   const guide = (name) => page.getByRole("heading", { level: 1, name }).waitFor();
   await page.keyboard.press("?");
   await page.getByRole("link", { name: "Guide to the Lab" }).click();
@@ -43,7 +43,7 @@ pageTest("Help leads to the Lab's guide, and the address of a moved section to i
   await guide("The Lab");
 });
 
-pageTest("the Lab lists a scene's names as a lesson writes them", async ({ page, expectAccessible }) => {
+pageTest("the Lab lists a scene's identifiers in lesson syntax", async ({ page, expectAccessible }) => {
   await tab(page, "Setup");
   await scene(page, "addresses");
   await page.getByText("Names for a lesson").click();

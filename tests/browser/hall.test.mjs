@@ -63,7 +63,7 @@ async function open(frame, address, place) {
   await settled(frame);
 }
 
-pageTest("a room sees lettered answers before the run, and the conclusion after it", { guided: true, hash: "#thruster/retry/show", viewport: { width: 1280, height: 720 } }, async ({ page, expectAccessible }) => {
+pageTest("lecture mode shows lettered answers before the run and the conclusion after it", { guided: true, hash: "#thruster/retry/show", viewport: { width: 1280, height: 720 } }, async ({ page, expectAccessible }) => {
   const text = () => page.locator(".say").innerText();
   await eventually.match(text, /What will Vega do\?[^]*Nothing: it has burned already\s+It burns again/);
   await eventually.doesNotMatch(() => page.locator("main").innerText(), /twice|two burns|✓/);
@@ -100,7 +100,7 @@ if (ALL) {
 }
 
 for (const [name, address] of [["an embedded frame", "?embed#thruster"], ["the SCORM launch page", "scorm.html"]]) {
-  pageTest(`at 760 × 450, ${name} keeps Next, the answers and the cards' rows in sight`, { ...BLANK, guided: true, released, before: watchTexts }, async ({ context, another }) => {
+  pageTest(`at 760 × 450, ${name} keeps Next, the answers and the card rows visible`, { ...BLANK, guided: true, released, before: watchTexts }, async ({ context, another }) => {
     await context.route(/\/scorm\.(html|css|js)$/, (route) => route.fulfill({ path: source(`www/scorm/${route.request().url().split("/").at(-1)}`).pathname }));
     // A platform that accepts every call.
     const platform = `API = new Proxy({}, { get: (_, name) => () => ({ LMSGetValue: "", LMSGetLastError: "0" })[name] ?? "true" })`;

@@ -45,7 +45,7 @@ async function save(page, name) {
   return saved(button(sheet, "Save the file"));
 }
 
-pageTest("answers, goals and code are saved, graded, and restored beside what another browser has", at("#thruster/silence"), async ({ page, expectAccessible, screenshot }) => {
+pageTest("answers, goals and code are saved, graded, and merged with the work in another browser", at("#thruster/silence"), async ({ page, expectAccessible, screenshot }) => {
   await answer(page, "The ground can't tell");
   await go(page, "#crossed-letters/write-later");
   await page.locator(".controls input").press("End");
@@ -89,7 +89,7 @@ pageTest("answers, goals and code are saved, graded, and restored beside what an
 /** What a profile stores, without its settings and sessions. */
 const work = (page) => page.evaluate(() => Object.entries(localStorage).filter(([key]) => !/^lightcone-(session-|theme|form|step-of|restored-)/.test(key)).sort());
 
-pageTest("the ladder, dares, practice, exams and figures are restored in an empty profile, also on the screen in sight", at("#play"), async ({ page, screenshot }) => {
+pageTest("restoring the ladder, dares, practice, exams and figures into an empty profile also updates the current screen", at("#play"), async ({ page, screenshot }) => {
   await until(async () => {
     await page.keyboard.press(".");
     await settled(page);
@@ -151,7 +151,7 @@ pageTest("the ladder, dares, practice, exams and figures are restored in an empt
   await other.close();
 });
 
-pageTest("Next earns the point of a wrong answer whose run still plays", at("#thruster/silence", { ...NAMED, reducedMotion: "no-preference" }), async ({ page }) => {
+pageTest("Next after a wrong answer earns the point even while the run is still playing", at("#thruster/silence", { ...NAMED, reducedMotion: "no-preference" }), async ({ page }) => {
   await button(page, "Vega did not burn").waitFor();
   // No frame comes in between, so the run cannot end first.
   const hadResult = await button(page, "Vega did not burn").evaluate(async (wrong) => {
@@ -194,7 +194,7 @@ pageTest("dropped files are graded as on the command line, and leave the teacher
   await eventually.deepEqual(() => page.evaluate(() => Object.keys(localStorage).filter((key) => /thruster|lamport/.test(key))), []);
 });
 
-pageTest("the learner sees points and what is missing, and a first answer outlasts a reload", at("#thruster/silence", NAMED), async ({ page, expectAccessible }) => {
+pageTest("the learner sees earned and missing points, and the first answer survives a reload", at("#thruster/silence", NAMED), async ({ page, expectAccessible }) => {
   await answer(page, "Vega did not burn");
   await go(page, "#thruster/summary");
   const points = page.locator("main .points");
@@ -246,7 +246,7 @@ pageTest("work on earlier editions keeps full marks, and its hand-in is graded a
   await teacher.getByText(/^handed in for “Week 3”/).waitFor();
 });
 
-pageTest("a wrong answer earns its point only if a released page forced it", { ...NAMED, guided: true, hash: "#crossed-letters/which-first" }, async ({ page }) => {
+pageTest("a wrong answer earns its point only if an earlier release forced that answer", { ...NAMED, guided: true, hash: "#crossed-letters/which-first" }, async ({ page }) => {
   await answer(page, "Bob's");
   await go(page, "#course");
   await page.reload();
@@ -259,7 +259,7 @@ pageTest("a wrong answer earns its point only if a released page forced it", { .
   }
 });
 
-pageTest("an assignment has a worksheet and no key", at("#teach/key/fallacies", WEEK), async ({ page }) => {
+pageTest("an assignment has a worksheet but no answer key", at("#teach/key/fallacies", WEEK), async ({ page }) => {
   await page.getByText("An assignment has no key.").waitFor();
   await eventually.equal(() => page.locator(".paper section, a[href^='#teach/key']").count(), 0);
   await go(page, "#teach");
@@ -267,7 +267,7 @@ pageTest("an assignment has a worksheet and no key", at("#teach/key/fallacies", 
   await eventually.equal(() => page.locator("a[href^='#teach/key']").count(), 0);
 });
 
-pageTest("a full storage offers a hand-in, which has the name and the work", at("#thruster/silence"), async ({ page }) => {
+pageTest("when storage is full, the page offers a hand-in that contains the learner's name and work", at("#thruster/silence"), async ({ page }) => {
   await page.evaluate(() => {
     Storage.prototype.setItem = () => {
       throw new DOMException("full", "QuotaExceededError");
@@ -286,7 +286,7 @@ pageTest("a full storage offers a hand-in, which has the name and the work", at(
 
 const CLASS = readFileSync(new URL("../../examples/class.zip", import.meta.url));
 
-pageTest("a zip is graded as on the command line, and one without hand-ins is taken for a log", at("#teach"), async ({ page, expectAccessible }) => {
+pageTest("a zip is graded as on the command line, and one without hand-ins is treated as a log", at("#teach"), async ({ page, expectAccessible }) => {
   const choose = (name, buffer) => page.getByLabel("Lessons or hand-ins").setInputFiles({ name, mimeType: "application/zip", buffer });
   await choose("class.zip", CLASS);
   const questions = dialog(page, "Grading report").locator(".answered > summary b");

@@ -52,7 +52,7 @@ const inReach = (page) =>
   });
 
 // The harness fails a test in which any request is answered with 404.
-pageTest("each address has the header, on a phone too, and causes no 404", { guided: true, hash: "#challenges" }, async ({ page, screenshot }) => {
+pageTest("every route shows the header, including on a phone, and causes no 404", { guided: true, hash: "#challenges" }, async ({ page, screenshot }) => {
   for (const [hash, shown, current] of ADDRESSES) {
     await go(page, hash);
     await page.locator(shown).first().waitFor();
@@ -95,7 +95,7 @@ pageTest("the header leads to each section, and Back returns through them", { gu
 
 const LONG = { "top.play": "Ausprobieren", "top.step": "Schritt für Schritt", "top.draw": "Zeichenfläche", "top.lab": "Laboratorium", "top.course": "Lehrveranstaltung", "top.practice": "Übungsaufgaben" };
 
-pageTest("what has no room in the header is in its menu, with longer words too", { guided: true, hash: "#home", expectProblems: true }, async ({ page, context, another }) => {
+pageTest("entries that do not fit in the header move to its menu, including with longer translations", { guided: true, hash: "#home", expectProblems: true }, async ({ page, context, another }) => {
   const body = Object.entries(LONG).map((line) => line.join(": ")).join("\n");
   await context.route(/languages\/de\/words\.txt/, (route) => route.fulfill({ body }));
   const german = await another({ query: "?lang=de", hash: "#home" });
@@ -128,7 +128,7 @@ pageTest("what has no room in the header is in its menu, with longer words too",
   await page.locator(".ladder").waitFor();
 });
 
-pageTest("a made course does not point to Teach, and an embedded page has no header", { guided: true, query: "?title=Week&lessons=thruster", hash: "#course" }, async ({ page, another }) => {
+pageTest("a custom course has no link to Teach, and an embedded page has no header", { guided: true, query: "?title=Week&lessons=thruster", hash: "#course" }, async ({ page, another }) => {
   await eventually.deepEqual(() => inReach(page), SECTIONS.slice(0, -1));
   const embedded = await another({ query: "?embed", hash: "#draw" });
   await embedded.locator(".sketch").waitFor();
@@ -138,7 +138,7 @@ pageTest("a made course does not point to Teach, and an embedded page has no hea
   assert.equal(await embedded.getByRole("banner").count(), 0);
 });
 
-pageTest("an unlisted lab.md beside the site wins over #lab", { ...BLANK, guided: true }, async ({ context, another }) => {
+pageTest("an unlisted lab.md hosted with the site takes precedence over the #lab route", { ...BLANK, guided: true }, async ({ context, another }) => {
   const body = readFileSync(new URL("../../examples/retries.md", import.meta.url));
   await context.route(/lessons\/lab\.md\?/, (route) => route.fulfill({ body }));
   const page = await another({ hash: "#lab" });

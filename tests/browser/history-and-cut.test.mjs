@@ -26,7 +26,7 @@ for (const [width, height, hand] of firstUnlessExtended([[390, 844, FINGER], [14
     await screenshot(`history-${width}`);
   });
 
-  pageTest(`a dragged cut adds up again, at ${width} px`, at("#audit/mend-the-cut"), async ({ page, screenshot }) => {
+  pageTest(`dragging a cut makes it consistent and corrects the sum, at ${width} px`, at("#audit/mend-the-cut"), async ({ page, screenshot }) => {
     const cut = page.getByRole("group", { name: "Cut", exact: true });
     const sum = () => cut.getByRole("row", { name: /^Sum/ }).textContent();
     await eventually.match(sum, /inconsistent cut330 kg/);

@@ -51,7 +51,7 @@ pageTest("the example opens a lesson, steps, and sets a switch", options, async 
   await until(async () => (await open.page.title()) === "lab", "the host is told of the Lab");
 });
 
-if (ALL) pageTest("a frame that shows an exact state opens a lesson too", options, async (open) => {
+if (ALL) pageTest("a frame opened with a shared-run link can still open a lesson", options, async (open) => {
   const { at, send, frame } = await example(open);
   const link = readFileSync(new URL("../golden/links.txt", import.meta.url), "utf8").match(/#v2:\S+/)[0];
   await open.page.locator("iframe").evaluate((frame, src) => (frame.src = src), `${open.url}?embed=1${link}`);
@@ -61,7 +61,7 @@ if (ALL) pageTest("a frame that shows an exact state opens a lesson too", option
   await frame.getByRole("heading", { name: /^How should Vega answer/ }).waitFor();
 });
 
-pageTest("a frame tells when every step is done", { ...options, released: ["thruster"] }, async (open) => {
+pageTest("a frame notifies its host when every step is done", { ...options, released: ["thruster"] }, async (open) => {
   const { at, send, frame } = await example(open);
   await send({ open: "thruster/start/show" });
   await frame.locator(".is-lecture").click({ position: { x: 4, y: 4 } });
@@ -75,7 +75,7 @@ pageTest("a frame tells when every step is done", { ...options, released: ["thru
   await at("thruster/summary: the lesson is done");
 });
 
-pageTest("a bad command gets an error and changes nothing, and only the parent is heard", { ...options, released: ["fallacies"] }, async (open) => {
+pageTest("an invalid command returns an error and changes nothing, and only the parent's commands are accepted", { ...options, released: ["fallacies"] }, async (open) => {
   const { page } = open;
   const { at, send, frame } = await example(open);
   await send({ open: "fallacies/pay-twice" });

@@ -15,7 +15,7 @@ const outcome = (page) => clocks(page).getByRole("row", { name: /^Svalbard/ }).t
 
 for (const [width, height, hand] of firstUnlessExtended([[390, 844, FINGER], [1440, 900, MOUSE]])) {
   const options = { ...GOAL, viewport: { width, height }, touch: hand === FINGER };
-  pageTest(`a dragged ruler loses the later write, at ${width} px`, options, async ({ page, expectAccessible, screenshot }) => {
+  pageTest(`dragging a clock's ruler causes the later write to be lost, at ${width} px`, options, async ({ page, expectAccessible, screenshot }) => {
     await eventually.match(() => outcome(page), /kept/);
     await expectAccessible();
     await ruler(page).scrollIntoViewIfNeeded();
@@ -29,7 +29,7 @@ for (const [width, height, hand] of firstUnlessExtended([[390, 844, FINGER], [14
   });
 }
 
-pageTest("keys move a ruler, and the exported SVG holds the instrument", GOAL, async ({ page }) => {
+pageTest("the keyboard moves a ruler, and the exported SVG contains the instrument", GOAL, async ({ page }) => {
   await ruler(page).focus();
   for (const [key, value] of [["PageUp", "10 ms"], ["PageUp", "20 ms"], ["ArrowLeft", "22 ms"]]) {
     await eventually.match(() => outcome(page), /kept/);

@@ -14,7 +14,7 @@ const labControls = () =>
 
 for (const [width, height, colorScheme] of [[1366, 657, "light"], [390, 664, "dark"]]) {
   const options = { calm: true, viewport: { width, height }, colorScheme, touch: width < 600 };
-  pageTest(`at most 24 controls, which fit ${width} × ${height} and keep their places`, options, async ({ page, expectAccessible }) => {
+  pageTest(`the Lab shows at most 24 controls, which fit ${width} × ${height} and do not move`, options, async ({ page, expectAccessible }) => {
     const menu = page.getByRole("combobox", { name: "Scene" });
     const press = (control) => (options.touch ? control.tap() : control.click());
     const fixed = async () => {
@@ -52,7 +52,7 @@ for (const [width, height, colorScheme] of [[1366, 657, "light"], [390, 664, "da
   });
 }
 
-pageTest("the map says where the stamps are", { calm: true }, async ({ page }) => {
+pageTest("the world view explains that timestamps are drawn in the Lanes view", { calm: true }, async ({ page }) => {
   await page.getByRole("combobox", { name: "Scene" }).selectOption("telemetry");
   await page.getByRole("combobox", { name: "Clock" }).selectOption("lamport");
   await button(page, "World").click();
@@ -60,7 +60,7 @@ pageTest("the map says where the stamps are", { calm: true }, async ({ page }) =
 });
 
 for (const [width, height, colorScheme] of firstUnlessExtended([[1440, 900, "light"], [390, 844, "dark"]])) {
-  pageTest(`the tools have a switch's dials at ${width} px`, { calm: true, viewport: { width, height }, colorScheme }, async ({ page, expectAccessible }) => {
+  pageTest(`the tools show a switch's dials at ${width} px`, { calm: true, viewport: { width, height }, colorScheme }, async ({ page, expectAccessible }) => {
     await scene(page, "fallacies");
     await eventually.equal(() => page.getByRole("switch").count(), 8);
     const boxes = await Promise.all([".lab-stage", ".lab-aside"].map((part) => page.locator(part).boundingBox()));
@@ -81,7 +81,7 @@ for (const [width, height, colorScheme] of firstUnlessExtended([[1440, 900, "lig
   });
 }
 
-if (ALL) pageTest("to start keeps the switches, and reset does not", async ({ page }) => {
+if (ALL) pageTest("To start preserves the switches, and Reset restores their defaults", async ({ page }) => {
   const reliable = switchOf(page, "The network is reliable");
   await reliable.click();
   await step(page, 2);
@@ -91,14 +91,14 @@ if (ALL) pageTest("to start keeps the switches, and reset does not", async ({ pa
   await until(async () => (await reliable.getAttribute("aria-checked")) === "true", "the switch is on again");
 });
 
-pageTest("a switch that the scene contradicts says so", async ({ page }) => {
+pageTest("a switch shows a note when the scene contradicts it", async ({ page }) => {
   await scene(page, "traitor");
   const lies = switchOf(page, "Nodes don't lie");
   await eventually.equal(() => lies.getAttribute("aria-checked"), "true");
   await page.locator(`#${await lies.getAttribute("aria-describedby")}`).getByText(/^But .+ lies in this run\.$/).waitFor();
 });
 
-pageTest("a lesson's text goes with its run, and comes back with it", async ({ page }) => {
+pageTest("a lesson's text is hidden when the run changes, and returns when the run is restored", async ({ page }) => {
   await scene(page, "thruster");
   await tab(page, "Lesson");
   const lesson = page.getByRole("region", { name: "Lesson" });
@@ -113,7 +113,7 @@ pageTest("a lesson's text goes with its run, and comes back with it", async ({ p
   await question.waitFor();
 });
 
-pageTest("the matrix opens on the rows of the scene", async ({ page }) => {
+pageTest("the fault matrix lists the current scene's rows first", async ({ page }) => {
   await scene(page, "delivery");
   await tab(page, "Setup");
   await button(page, "Fault matrix…").click();
@@ -121,7 +121,7 @@ pageTest("the matrix opens on the rows of the scene", async ({ page }) => {
   await eventually.match(() => page.getByRole("rowheader").filter({ hasText: ":" }).first().innerText(), /^At most once/);
 });
 
-pageTest("a chosen scene plays, and its broken claim leads to the breach", { reducedMotion: "no-preference" }, async ({ page, expectAccessible }) => {
+pageTest("a selected scene plays, and clicking a broken claim seeks to the violation", { reducedMotion: "no-preference" }, async ({ page, expectAccessible }) => {
   await page.getByRole("combobox", { name: "Speed" }).selectOption("8×");
   await page.getByRole("combobox", { name: "Scene" }).selectOption("thruster");
   const claim = page.locator(".claims li", { hasText: "No command burns twice." });
@@ -141,7 +141,7 @@ pageTest("a chosen scene plays, and its broken claim leads to the breach", { red
   await button(page, "Pause").waitFor();
 });
 
-pageTest("the cluster plays as fast as the speed says", { guided: true, hash: "#cluster" }, async ({ page }) => {
+pageTest("the cluster's playback follows the speed setting", { guided: true, hash: "#cluster" }, async ({ page }) => {
   await page.clock.install();
   await page.clock.pauseAt(Date.now() + 60_000);
   const reached = [];

@@ -26,7 +26,7 @@ pageTest("a lesson leads to its challenge, and the header to all seven", { guide
   await eventually.match(() => page.evaluate(() => location.hash), /^#crdts\//);
 });
 
-pageTest("the best text and the typed one outlast a reload, and a hand-in brings both back", { guided: true, hash: "#challenge-ids" }, async ({ page }) => {
+pageTest("the best program and the current draft survive a reload, and a hand-in restores both", { guided: true, hash: "#challenge-ids" }, async ({ page }) => {
   await page.locator("#step-heading").waitFor();
   await code(page).fill(RIGHT);
   await button(page, "Submit").click();
@@ -57,7 +57,7 @@ pageTest("the best text and the typed one outlast a reload, and a hand-in brings
 
 const LAST = { guided: true, query: "?lessons=thruster,challenge-ids", hash: "#challenge-ids", viewport: { width: 1366, height: 650 } };
 
-pageTest("the points of an assignment that ends on a challenge leave its editor clear", LAST, async ({ page, screenshot }) => {
+pageTest("the points summary does not cover the editor when an assignment ends with a challenge", LAST, async ({ page, screenshot }) => {
   await page.locator("#step-heading").waitFor();
   await code(page).fill(RIGHT);
   await button(page, "Submit").click();

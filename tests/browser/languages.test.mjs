@@ -53,7 +53,7 @@ const unexpected = (problems) => problems.filter((it) => !/^status 404: .*\/lang
 
 const START = { guided: true, expectProblems: true };
 
-pageTest("a partial translation is shown, with English for the rest, and runs no script", START, async ({ page, context, another, problems }) => {
+pageTest("a partial translation falls back to English and cannot inject scripts", START, async ({ page, context, another, problems }) => {
   await eventually.deepEqual(() => page.evaluate(() => performance.getEntriesByType("resource").filter((it) => it.name.includes("languages/"))), []);
   const attack = '<img src="x" onerror="globalThis.attacked = true">';
   await put(context, {
@@ -84,7 +84,7 @@ pageTest("a partial translation is shown, with English for the rest, and runs no
   assert.deepEqual(unexpected(problems), []);
 });
 
-pageTest("a site has a default language, and a language that is absent is named", START, async ({ context, another, problems }) => {
+pageTest("a site can set a default language, and a missing language is reported", START, async ({ context, another, problems }) => {
   await put(context, { "": built("index.html").replace('<html lang="en">', '<html lang="de">'), "languages/de/words.txt": "front.title: Lernen" });
   for (const [query, lang, text] of [
     ["", "de", "Lernen"],
@@ -135,7 +135,7 @@ const SAME = new Set(["Lightcone", "II", "III", "IV", "SVG", "CSV", "ms", "ns", 
 /** The search's keywords are identifiers. */
 const SEARCH_EXAMPLE = "kind:receive node:G2 label:ack";
 
-pageTest("no English escapes on the main screens", { ...START, before: watchCanvas }, async ({ context, another, problems }) => {
+pageTest("no untranslated English appears on the main screens", { ...START, before: watchCanvas }, async ({ context, another, problems }) => {
   await put(context, {
     "languages/qps/words.txt": PSEUDO_WORDS,
     "languages/qps/lessons/thruster.md": pseudoLesson(built("lessons/thruster.md")),
@@ -201,7 +201,7 @@ const lines = (catalogue) => [...catalogue.matchAll(/^([^#\n].*?): (.*)$/gm)].ma
 const KINDS = ["thruster", "fallacies", "crossed-letters", "ghost", "raft", "clock-sync", "gossip"];
 
 for (const lesson of process.env.LIGHTCONE_LESSONS?.split(",") ?? (ALL ? KINDS : KINDS.slice(0, 1))) {
-  pageTest(`\`words ${lesson}\` has each text that the page shows in that lesson`, { ...START, before: watchCanvas }, async ({ context, another }) => {
+  pageTest(`\`words ${lesson}\` lists every string that the page shows in that lesson`, { ...START, before: watchCanvas }, async ({ context, another }) => {
     // Each text carries its number as a character without width.
     const [all, first] = [lines(built("languages/en/words.txt")), 0xe1000];
     await put(context, { "languages/qps/words.txt": all.map(({ name, text }, nth) => `${name}: ${text}${String.fromCodePoint(first + nth)}`).join("\n") });

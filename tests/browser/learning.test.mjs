@@ -44,7 +44,7 @@ pageTest("on a phone a tap explains a term inside the window", at("#thruster/sum
   assert.ok(x >= 0 && y >= 0 && x + width <= 390 && y + height <= 844, `${x} ${y} ${width} ${height}`);
 });
 
-pageTest("a lesson's card unfolds its claim and sources, and a part ends on its recap", at("#code-review/summary"), async ({ page, expectAccessible }) => {
+pageTest("a lesson's summary card expands to show its claim and sources, and a part ends with its recap", at("#code-review/summary"), async ({ page, expectAccessible }) => {
   await page.locator(".moral").waitFor();
   await eventually.equal(() => page.locator(".summary").isVisible(), false);
   await unfoldCard(page);
@@ -70,14 +70,14 @@ pageTest("a lesson's card unfolds its claim and sources, and a part ends on its 
   await page.waitForURL(/#stopwatch\/[a-z]/);
 });
 
-pageTest("a released step number becomes the step's id", at("#thruster/2"), async ({ page }) => {
+pageTest("a step number from an earlier release redirects to the step's id", at("#thruster/2"), async ({ page }) => {
   await page.waitForURL(/#thruster\/retry$/);
   await page.evaluate(() => (location.hash = "#thruster/7"));
   await page.waitForURL(/#thruster\/summary$/);
   await page.locator(".summary").waitFor({ state: "attached" });
 });
 
-pageTest("on a phone a program's verdict stands between the picture and the code", at("#zab/highest-zxid", PHONE), async ({ page }) => {
+pageTest("on a phone a program's verdict appears between the picture and the code", at("#zab/highest-zxid", PHONE), async ({ page }) => {
   await page.locator(".program-verdict", { hasText: "the orders differ" }).waitFor();
   const top = async (part) => (await page.locator(part).boundingBox()).y;
   await eventually.ok(async () => (await top(".pic")) < (await top(".program-verdict")) && (await top(".program-verdict")) < (await top(".program-text")));

@@ -23,7 +23,7 @@ const showsMark = (page) =>
     return Boolean(mark && frame && mark.top >= frame.top - 1 && mark.bottom <= frame.bottom + 1);
   });
 
-pageTest("the sandbox, a step and the cluster keep nothing of the screen before", { guided: true, hash: "#sandbox", released: ["d223fa9d/constellation"] }, async ({ page }) => {
+pageTest("the sandbox, a lesson step and the cluster show no state from the previous screen", { guided: true, hash: "#sandbox", released: ["d223fa9d/constellation"] }, async ({ page }) => {
   const [verdict, table] = [page.getByRole("status", { name: "What came of the program" }), page.locator(".events:not(.visually-hidden)")];
   await lists(page, "Client", "Server");
   await code(page).fill(`${await code(page).text()}\nfn (`);

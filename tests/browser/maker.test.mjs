@@ -43,7 +43,7 @@ async function addCourse(page) {
   await eventually.deepEqual(() => order(page), ["A & B", "Ours </script>"]);
 }
 
-pageTest("ticked lessons are ordered and kept, and their link shows and hands in only them", TEACH, async ({ page, expectAccessible }) => {
+pageTest("selected lessons can be reordered and are saved, and the course link shows and hands in only those lessons", TEACH, async ({ page, expectAccessible }) => {
   await title(page).fill(TITLE);
   for (const name of [/^Paxos/, /^Leases and fencing/, /^Retries and idempotency/]) await page.getByRole("checkbox", { name }).check();
   await button(page, "Move up: Retries and idempotency").click();
@@ -79,7 +79,7 @@ pageTest("Start again asks before it discards the draft", TEACH, async ({ page }
   }
 });
 
-pageTest("a list and own lessons become the SCORM package that the program makes, and its hand-ins are graded", TEACH, async ({ page }) => {
+pageTest("a course list and custom lessons produce the same SCORM package as the CLI, and its hand-ins are graded", TEACH, async ({ page }) => {
   await addCourse(page);
   await eventually.ok(() => format(page, "Link").isDisabled());
   const files = unzipSync(readFileSync(await download(page, "SCORM package")));
@@ -104,7 +104,7 @@ pageTest("a list and own lessons become the SCORM package that the program makes
   assert.doesNotMatch(csv.text, /program:/);
 });
 
-pageTest("a missing lesson blocks the downloads, and a site built without Node says what it cannot make", { ...BLANK, guided: true }, async ({ context, another }) => {
+pageTest("a missing lesson disables the downloads, and a site built without Node marks the unavailable format", { ...BLANK, guided: true }, async ({ context, another }) => {
   const kit = JSON.parse(readFileSync(join(DIST, "pack.json"), "utf8"));
   await context.route(/\/pack\.json/, (route) => route.fulfill({ json: { ...kit, single: null } }));
   const page = await another(TEACH);
@@ -115,7 +115,7 @@ pageTest("a missing lesson blocks the downloads, and a site built without Node s
   await eventually.deepEqual(() => page.locator(".maker-formats button:disabled").allTextContents(), ["One HTML file not available from this site, which was built without Node"]);
 });
 
-if (ALL) pageTest("a course's single file opens on its map, is played, and makes another single file", TEACH, async ({ page, t }) => {
+if (ALL) pageTest("a course's single-file build opens at the course map, plays a lesson and can export another single file", TEACH, async ({ page, t }) => {
   await addCourse(page);
   const first = await openPage({ file: await download(page, "One HTML file"), guided: true });
   t.after(first.close);
@@ -135,7 +135,7 @@ if (ALL) pageTest("a course's single file opens on its map, is played, and makes
   assert.deepEqual([...first.problems, ...second.problems], []);
 });
 
-pageTest("a ready course becomes the draft, replaces own work only after asking, and its link opens", TEACH, async ({ page }) => {
+pageTest("a preset course replaces an edited draft only after confirmation, and its link opens", TEACH, async ({ page }) => {
   await page.getByRole("checkbox", { name: /^Paxos/ }).check();
   page.once("dialog", (asked) => asked.dismiss());
   await button(page, "The project").click();

@@ -64,7 +64,7 @@ pageTest("once the front page has finished loading, every screen opens with the 
   assert.deepEqual(failed.filter((file) => file !== "pack.json" && !/^lessons\/(step|practice|challenges|lab|play)\.md/.test(file)), []);
 });
 
-pageTest("a browser that saves data loads nothing ahead", { ...BLANK, guided: true, before: `(${holdDelays})(); Object.defineProperty(navigator, "connection", { value: { saveData: true } });` }, async ({ another }) => {
+pageTest("nothing is prefetched in data-saver mode", { ...BLANK, guided: true, before: `(${holdDelays})(); Object.defineProperty(navigator, "connection", { value: { saveData: true } });` }, async ({ another }) => {
   const page = await another({});
   await page.evaluate(() => globalThis.elapse());
   await page.evaluate(() => (location.hash = "#draw"));
@@ -73,7 +73,7 @@ pageTest("a browser that saves data loads nothing ahead", { ...BLANK, guided: tr
   assert.doesNotMatch(await loaded(page), /lessons\/fallacies|judge|chunk-step-\w+\.wasm/);
 });
 
-pageTest("a request that fails opens no other puzzle, and Try again opens the right one", VISITOR, async ({ context, another }) => {
+pageTest("a failed request does not open a different puzzle, and Try again opens the requested one", VISITOR, async ({ context, another }) => {
   for (const [hash, file, times] of [["#step/oven", /\/judge\.js/, 1], ["#step", /\/puzzles-messages\.md/, undefined]]) {
     await context.route(file, (route) => route.fulfill({ status: 404, body: "no" }), { times });
     const page = await another({ hash });
@@ -86,7 +86,7 @@ pageTest("a request that fails opens no other puzzle, and Try again opens the ri
   }
 });
 
-pageTest("a cached page whose modules a deployment has removed reloads by itself", VISITOR, async ({ context, another }) => {
+pageTest("a cached page reloads automatically if a deployment has removed its modules", VISITOR, async ({ context, another }) => {
   const stale = readFileSync(join(DIST, "index.html"), "utf8").replace(/(lightcone-build" content=")\w+/, "$1old");
   let loads = 0;
   await context.route(/lightcone\/\?embed/, (route) => (loads++ ? route.fallback() : route.fulfill({ contentType: "text/html", body: stale })));

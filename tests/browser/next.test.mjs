@@ -18,7 +18,7 @@ async function winByHints(page) {
   }
 }
 
-pageTest("the next thing leads from a summary through a puzzle, and a later visit goes on from there", { guided: true, hash: "#thruster/summary" }, async ({ page, another, expectAccessible }) => {
+pageTest("the learning path leads from a summary through a puzzle, and a later visit resumes it", { guided: true, hash: "#thruster/summary" }, async ({ page, another, expectAccessible }) => {
   await page.getByText("You have done 1 of the 21 things").waitFor();
   await eventually.equal(() => button(page, "Hand in").count(), 0);
   await button(page, "Next").click();
@@ -66,7 +66,7 @@ function path() {
   });
 }
 
-pageTest("the one filled button leads along the whole path, and the ending marks the first answers", { guided: true, hash: "#course", viewport: { width: 1366, height: 657 } }, async ({ page, expectAccessible }) => {
+pageTest("a single primary button leads along the whole learning path, and the ending grades the first answers", { guided: true, hash: "#course", viewport: { width: 1366, height: 657 } }, async ({ page, expectAccessible }) => {
   const press = async (where) => {
     await eventually.equal(() => filled(page).count(), 1, where);
     await filled(page).click();
@@ -119,7 +119,7 @@ pageTest("the one filled button leads along the whole path, and the ending marks
   }
 });
 
-pageTest("the ending's address asks its questions first, and a learner with a lesson done gets Continue", { guided: true, hash: "#gossip/summary" }, async ({ page }) => {
+pageTest("the ending's URL redirects to its unanswered questions, and Continue is offered after a completed lesson", { guided: true, hash: "#gossip/summary" }, async ({ page }) => {
   await page.locator(".how-far").waitFor({ state: "attached" });
   await go(page, "#home");
   await page.getByText(/^Up next: .*, a puzzle/).waitFor();

@@ -36,7 +36,7 @@ async function host({ page, context }, files, hash) {
   await page.goto(url + hash);
 }
 
-pageTest("the manual's lesson is dropped, played, kept over a reload and removed", GUIDED, async ({ page, expectAccessible }) => {
+pageTest("the manual's example lesson can be dropped, played, reloaded and removed", GUIDED, async ({ page, expectAccessible }) => {
   await drop(page, "Übung 3.md.txt", utf16(RETRIES));
   await page.getByText("Übung 3.md.txt: no problems").waitFor();
   await button(page, "Twice").click();
@@ -57,7 +57,7 @@ pageTest("the manual's lesson is dropped, played, kept over a reload and removed
   await eventually.deepEqual(() => page.evaluate(() => Object.keys(localStorage).filter((key) => key.includes("own-lesson"))), []);
 });
 
-pageTest("a dropped file gets the program's report, and its text stays text", GUIDED, async ({ page, expectAccessible }) => {
+pageTest("a dropped file gets the same lint report as in the CLI, and its HTML is escaped", GUIDED, async ({ page, expectAccessible }) => {
   const markup = "<img src=x onerror=alert(1)>";
   const text = RETRIES.replace("- Once", "- **Once**").replace("**Twice**", "Twice").replace("Kourou commands", markup).replace("need keys", markup);
   const folder = mkdtempSync(join(tmpdir(), "lightcone-own-"));
@@ -83,7 +83,7 @@ pageTest("a dropped file gets the program's report, and its text stays text", GU
   await page.getByText("Kourou commands one burn").waitFor();
 });
 
-pageTest("a figure beside the site has its address, and tells a host page its id", GUIDED, async (open) => {
+pageTest("a hosted lesson with a figure opens by URL and reports its id to a host page", GUIDED, async (open) => {
   const { page, another } = open;
   await host(open, { "lessons/rumour.md": sample("rumour.md") }, "#rumour");
   const figure = page.locator(".step-figure svg");
@@ -101,7 +101,7 @@ pageTest("a figure beside the site has its address, and tells a host page its id
   await until(async () => (await around.title()) === "rumour/cause", "the lesson's id");
 });
 
-pageTest("the map, the search, the minutes and Next follow the course's list", GUIDED, async (open) => {
+pageTest("the course map, search, durations and Next follow course.txt", GUIDED, async (open) => {
   const { page } = open;
   const files = { "course.txt": utf16("[Week 1]\nWeek 1.md\nghost\n"), "lessons/Week 1.md": Buffer.from(RETRIES.replace("need", "würden"), "latin1") };
   await host(open, files, "#home");
@@ -123,7 +123,7 @@ pageTest("the map, the search, the minutes and Next follow the course's list", G
   await until(() => page.url().includes("#ghost/"), "the next lesson of the list");
 });
 
-pageTest("an address finds a file that Notepad has named, and one without a file is refused", { ...GUIDED, expectProblems: true }, async (open) => {
+pageTest("a lesson URL finds a file saved as .md.txt, and a URL without a file shows an error", { ...GUIDED, expectProblems: true }, async (open) => {
   const { page, problems } = open;
   await host(open, { "lessons/retries.md.txt": RETRIES }, "#retries/mend");
   await heading(page, "Make Vega burn only once");

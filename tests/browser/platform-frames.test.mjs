@@ -29,7 +29,7 @@ async function framed({ page, url, allow }, address, attributes = "") {
   return frame;
 }
 
-pageTest("a frame with the manual's sandbox saves a hand-in and a figure, and prints", HOST, async (open) => {
+pageTest("a frame with the documented sandbox attribute can save a hand-in, save a figure and print", HOST, async (open) => {
   const frame = await framed(open, "#course", DOCUMENTED);
   const sheet = await openHandIn(frame);
   await sheet.getByLabel("Your name").fill("Ada Lovelace");
@@ -50,7 +50,7 @@ pageTest("a frame with the manual's sandbox saves a hand-in and a figure, and pr
   await eventually.ok(() => frame.evaluate(() => globalThis.isPrinted));
 });
 
-pageTest("the manual's sandbox opens the whole page in a tab without a sandbox", HOST, async (open) => {
+pageTest("a frame with the documented sandbox attribute opens the full page in an unsandboxed tab", HOST, async (open) => {
   const frame = await framed(open, "?embed#thruster/retry", DOCUMENTED);
   const [tab] = await Promise.all([open.context.waitForEvent("page"), frame.getByRole("link", { name: "Open in Lightcone" }).click()]);
   await started(tab);
@@ -68,7 +68,7 @@ pageTest("without allow-forms a form still checks its fields, and Enter submits 
   await eventually.deepEqual(() => names, ["Ada.hand-in.txt"]);
 });
 
-pageTest("with ?embed, and only then, each report is also Canvas's request for that height", HOST, async (open) => {
+pageTest("messages to the host include Canvas's resize request only with ?embed", HOST, async (open) => {
   for (const query of ["?embed", ""]) {
     await framed(open, `${query}#thruster/retry`);
     await open.page.waitForFunction(() => globalThis.told.length > 0);

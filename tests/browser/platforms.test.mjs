@@ -12,7 +12,7 @@ const DRAW = { guided: true, hash: "#draw", waitFor: ".sketch .lane" };
 const send = (locator, key) =>
   locator.evaluate((it, key) => !it.dispatchEvent(new KeyboardEvent("keydown", { ...key, bubbles: true, cancelable: true })), key);
 
-pageTest("Draw takes a Russian Ctrl+Z, leaves an input method its keys, and reports a refused PNG", DRAW, async ({ page }) => {
+pageTest("Draw accepts Ctrl+Z on a Russian layout, ignores keys during IME composition, and reports a failed PNG export", DRAW, async ({ page }) => {
   await page.locator("#boot").waitFor({ state: "detached" });
   await button(page, "Clear").click();
   const events = () => page.locator(".sketch .event").count();
@@ -37,7 +37,7 @@ pageTest("Draw takes a Russian Ctrl+Z, leaves an input method its keys, and repo
   await page.getByText("too large for a PNG").waitFor();
 });
 
-pageTest("the PNG of a large figure has no more pixels than Safari paints", { ...DRAW, viewport: { width: 3200, height: 2000 } }, async ({ page }) => {
+pageTest("the PNG of a large figure stays within Safari's canvas size limit", { ...DRAW, viewport: { width: 3200, height: 2000 } }, async ({ page }) => {
   await page.locator("#boot").waitFor({ state: "detached" });
   const [download] = await Promise.all([page.waitForEvent("download"), choose(page, "Export", "Download PNG")]);
   const png = readFileSync(await download.path());
@@ -62,7 +62,7 @@ pageTest("a press on a figure scrolls nothing in a browser that ignores preventS
   assert.equal(await page.evaluate(() => scrollY), 0);
 });
 
-pageTest("the Lab takes a bracket that is typed with Option, and no letter", async ({ page }) => {
+pageTest("the Lab's shortcuts accept a bracket typed with Option, but not a letter", async ({ page }) => {
   await scene(page, "crossed-letters");
   await step(page, 4);
   const diagram = page.getByRole("group", { name: "Events and messages" });
@@ -77,7 +77,7 @@ pageTest("the Lab takes a bracket that is typed with Option, and no letter", asy
 
 const FORCED = { guided: true, hash: "#practice/vector/7", waitFor: ".problem .lane", forcedColors: "active" };
 
-pageTest("Practice takes digits of other scripts, shows each digit and choice once in forced colours, and offers its frame", FORCED, async ({ page }) => {
+pageTest("Practice accepts non-ASCII digits, shows digits and choices correctly in forced colours, and offers embed code", FORCED, async ({ page }) => {
   const style = (locator, name) => locator.evaluate((it, name) => getComputedStyle(it)[name], name);
   const fields = page.locator(".problem-fields input");
   await fields.first().focus();

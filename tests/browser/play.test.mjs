@@ -77,7 +77,7 @@ pageTest("the front page is running, and a retry makes Ann pay twice", { guided:
   await until(async () => (await time(page)) > hidden, "it goes on");
 });
 
-pageTest("with reduced motion it waits; keys meet a dare, which is kept; a link opens the run", { ...PLAY, permissions: ["clipboard-read", "clipboard-write"] }, async ({ page, another }) => {
+pageTest("the playground starts paused with reduced motion, saves a dare completed by keyboard, and shares its run by link", { ...PLAY, permissions: ["clipboard-read", "clipboard-write"] }, async ({ page, another }) => {
   await button(page, "Play").waitFor();
   await until(async () => {
     await page.keyboard.press(".");
@@ -111,7 +111,7 @@ pageTest("with reduced motion it waits; keys meet a dare, which is kept; a link 
   await dialog(page, "This link can't be opened").waitFor();
 });
 
-pageTest("a later visit is offered the next thing, and so is a visitor who meets the path's last dare", PLAY, async ({ page }) => {
+pageTest("the next activity is offered after the learning path's last dare and on a later visit", PLAY, async ({ page }) => {
   const visit = async (dares) => {
     await page.evaluate((met) => (localStorage["lightcone-dares"] = met), dares);
     await page.reload();
@@ -139,7 +139,7 @@ pageTest("a later visit is offered the next thing, and so is a visitor who meets
   await page.waitForURL(/#step\/oven/);
 });
 
-pageTest("a phone shows it whole, and a tap loses a message", { ...PLAY, viewport: { width: 390, height: 664 }, touch: true, colorScheme: "dark" }, async ({ page, expectAccessible }) => {
+pageTest("the playground fits on a phone, and a tap loses a message", { ...PLAY, viewport: { width: 390, height: 664 }, touch: true, colorScheme: "dark" }, async ({ page, expectAccessible }) => {
   const place = await row(page, "Latency is zero").boundingBox();
   await page.locator(".play-world").tap();
   await page.getByRole("button", { name: /^Defend the shop/ }).waitFor();
@@ -155,7 +155,7 @@ pageTest("a phone shows it whole, and a tap loses a message", { ...PLAY, viewpor
   await page.locator(".play-names.is-vertical").getByText("Bank").waitFor();
 });
 
-pageTest("it fits a projector and a frame", { ...PLAY, hash: "#play/show" }, async ({ page, url }) => {
+pageTest("the playground fits a projector and an iframe", { ...PLAY, hash: "#play/show" }, async ({ page, url }) => {
   assert.equal(await page.getByRole("banner").count(), 0);
   await page.keyboard.press("ArrowRight");
   await eventually.match(() => sentence(page), /^Order \d+: /);
@@ -171,7 +171,7 @@ pageTest("it fits a projector and a frame", { ...PLAY, hash: "#play/show" }, asy
   }
 });
 
-pageTest("a friend's link opens the day, which ends on a score that is kept and can be sent on", { ...PLAY, hash: "#play/day:12", viewport: { width: 390, height: 664 }, touch: true }, async ({ page, expectAccessible }) => {
+pageTest("a friend's link opens the day challenge, whose final score is saved and can be shared", { ...PLAY, hash: "#play/day:12", viewport: { width: 390, height: 664 }, touch: true }, async ({ page, expectAccessible }) => {
   const scores = async () => (await page.locator(".play-ending li b").allTextContents()).join(" ");
   await page.getByText(/^Beat your friend's score of 12/).waitFor();
   await page.getByText("Prove who sent it").waitFor();

@@ -38,7 +38,7 @@ async function drag(page, from, to) {
   await page.mouse.up();
 }
 
-pageTest("vectors are typed on a phone, outlive a reload, and a wrong one shows its working", { ...opening("vector/7"), ...PHONE }, async ({ page, expectAccessible }) => {
+pageTest("vectors typed on a phone survive a reload, and a wrong one shows the calculation", { ...opening("vector/7"), ...PHONE }, async ({ page, expectAccessible }) => {
   const { answer, events } = problem("vector", 7);
   const { name, lane } = events[0];
   const field = (event, entry) => page.getByRole("textbox", { name: `Vector of ${event}, entry ${entry}` });
@@ -57,7 +57,7 @@ pageTest("vectors are typed on a phone, outlive a reload, and a wrong one shows 
   await eventually.equal(() => page.locator(".practice-solved").textContent(), "1 solved · 1 corrected");
 });
 
-pageTest("arrows are dragged, and count for nothing once the answer was shown", opening("arrows/7"), async ({ page }) => {
+pageTest("arrows are drawn by dragging, and earn no credit after the answer has been shown", opening("arrows/7"), async ({ page }) => {
   const arrows = () => page.locator(".problem .arrow").count();
   await button(page, "Answer").click();
   await eventually.equal(arrows, 4);
@@ -72,7 +72,7 @@ pageTest("arrows are dragged, and count for nothing once the answer was shown", 
   await eventually.equal(() => page.locator(".practice-solved .is-full").count(), 0);
 });
 
-pageTest("logs and a history are tapped on a phone, and a mistake is ringed", { ...opening("raft-logs/2"), ...PHONE, waitFor: ".problem .log-stored" }, async ({ page, expectAccessible }) => {
+pageTest("log and history problems are answered by tapping on a phone, and a mistake is circled", { ...opening("raft-logs/2"), ...PHONE, waitFor: ".problem .log-stored" }, async ({ page, expectAccessible }) => {
   const part = (name) => page.getByRole("button", { name, exact: true });
   const { given, answer } = problem("raft-logs", 2);
   const entry = (server, index) => part(`S${server + 1}, index ${index}, term ${given.logs[server][index - 1]}`);
@@ -96,7 +96,7 @@ pageTest("logs and a history are tapped on a phone, and a mistake is ringed", { 
   await check(page, /^Right/);
 });
 
-pageTest("the chooser leads to the ladder, on which a drawn run is marked", { guided: true, hash: "#practice", waitFor: ".practice-kinds" }, async ({ page, expectAccessible }) => {
+pageTest("the problem list links to the Draw a run levels, where a drawn run is graded", { guided: true, hash: "#practice", waitFor: ".practice-kinds" }, async ({ page, expectAccessible }) => {
   await eventually.equal(() => page.locator(".practice-kinds a svg").count(), 11);
   await expectAccessible();
   await page.getByRole("link", { name: "Draw a run" }).click();

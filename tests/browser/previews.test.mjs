@@ -27,14 +27,14 @@ const letters = (text) => text.replace(/<[^>]*>|&\w+;|\]\([^)]*\)|[^\p{L}\p{N}]/
 /** The ids in the list of the lessons' pages, sorted. @param {string} html */
 const listed = (html) => [...html.matchAll(/<a href="([\w-]+)\/">/g)].map(([, id]) => id).sort();
 
-test("the front page's HTML and each lesson's page link to the list of all these pages", () => {
+test("the front page's HTML and each lesson page link to the learn/ index", () => {
   assert.match(text("index.html"), /<a data-learn href="learn\/">\w/);
   assert.deepEqual(listed(text("learn/index.html")), PAGES);
   assert.doesNotMatch(text("learn/index.html"), /<script| style=|undefined/);
   for (const id of IDS) assert.match(text(`learn/${id}/index.html`), /<a data-learn href="\.\.\/">\w/, id);
 });
 
-pageTest("the list is reached from the front page and a lesson's page, fits a desk and a phone, and is accessible", { guided: true }, async ({ page, url, expectAccessible }) => {
+pageTest("the learn/ index is reachable from the front page and a lesson page, fits desktop and phone, and is accessible", { guided: true }, async ({ page, url, expectAccessible }) => {
   const follow = async (name, address) => {
     await page.getByRole("link", { name, exact: true }).click();
     await page.waitForURL(new URL(MOUNT + address, url).href);
@@ -77,7 +77,7 @@ test("every lesson has a page with its claim and sources, tags, and a picture of
   }
 });
 
-test("a lesson's notes have each step with its right answer, its explanation and its picture, and the glossary's page each term", () => {
+test("lesson notes include each step's answer, explanation and picture, and the glossary page includes every term", () => {
   for (const id of LESSONS.filter((id) => !id.startsWith("practice-"))) {
     const [notes, steps] = [text(`learn/${id}/index.html`).split('<li class="note">').slice(1), text(`lessons/${id}.md`).split(/^## /m).slice(1)];
     assert.equal(notes.length, steps.length, id);
@@ -106,7 +106,7 @@ pageTest("the map and a summary lead to the notes and the glossary, but not in a
   }
 });
 
-test("the page of a main puzzle has its rules and a run, and neither the harm nor the bug's name", () => {
+test("a main puzzle's page shows its rules and a run without revealing the failure or the bug's name", () => {
   for (const id of PUZZLES) {
     const page = text(`learn/step-${id}/index.html`);
     const [, bug] = /^### (.*)$/m.exec(text(`lessons/${tag(page, "lightcone-part-of")}.md`).split(`{#${id}}`)[1]);
@@ -116,13 +116,13 @@ test("the page of a main puzzle has its rules and a run, and neither the harm no
   }
 });
 
-test("the page's module and script have nothing of what makes these pages", () => {
+test("the main Wasm module and script do not include the learn/ page generator", () => {
   const [module, script] = ["wasm", "js"].map((ending) => readdirSync(DIST).find((name) => new RegExp(`^lightcone-\\w+\\.${ending}$`).test(name)));
   assert.ok(!readFileSync(join(DIST, module)).includes("learn_lesson"));
   assert.doesNotMatch(text(script), /learn_(start|ids|lesson|lab)/);
 });
 
-pageTest("a page of each kind fits a desk and a phone, is accessible, and leads into the site", BLANK, async ({ page, url, expectAccessible }) => {
+pageTest("each kind of learn/ page fits desktop and phone, is accessible, and links to the site", BLANK, async ({ page, url, expectAccessible }) => {
   for (const [id, title, address, colorScheme] of [
     ["challenge-ids", /ids/i, "#challenge-ids", "light"],
     ["lab-debris", /^Constellation Clock Sync$/, "#home/debris", "dark"],
@@ -162,7 +162,7 @@ pageTest("Share offers the page of a lesson, until a dropped file replaces that 
   assert.equal(await offered.count(), 0);
 });
 
-pageTest("a site zip of Make a course has its title in the tags, and the pages of the lessons that it keeps", { guided: true, hash: "#teach" }, async ({ page }) => {
+pageTest("a custom course's site zip has its title in the meta tags and omits the pages of replaced lessons", { guided: true, hash: "#teach" }, async ({ page }) => {
   const files = { "course.txt": 'title: "Week" 3\nghost\nthruster\n', "thruster.md": text("lessons/thruster.md").replace("One command", "My command") };
   await page.getByLabel(/^Add your own lessons/).setInputFiles(Object.entries(files).map(([name, text]) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) })));
   await eventually.equal(() => page.locator(".maker-order b").count(), 2);

@@ -46,7 +46,7 @@ pageTest("the problems of crossed-letters are solved by taps and drags", at("#cr
 
 const SET = { ...at("#practice-lamport", ".problem-who"), query: "?title=Week+9&lessons=practice-lamport,practice-lamport-set-2" };
 
-pageTest("a personal problem waits for a name, keeps half an answer, solves a sibling for free, and finds its name again", SET, async ({ page, expectAccessible }) => {
+pageTest("a personalised problem asks for a name, saves a partial answer, shows a solved example without penalty, and can revert a name change", SET, async ({ page, expectAccessible }) => {
   const [evidence, stamps] = /run for=\w+ is=(\S+)/.exec(readFileSync(new URL("../golden/personal-problems.txt", import.meta.url), "utf8"));
   await page.locator(".problem-who input").first().fill("Ada Lovelace");
   await button(page, "Show my problem").click();
@@ -103,7 +103,7 @@ function hiddenArrows(figures) {
   return lines.length > 0 && figures[0].querySelector(".stamp rect") ? lines.filter(isHidden).length : NaN;
 }
 
-pageTest("a problem set is offered for a course, again as a further set, and prints in variants with their keys", at("#teach", ".maker-formats"), async ({ page }) => {
+pageTest("a problem set can be added to a course with a set number, and prints in variants with answer keys", at("#teach", ".maker-formats"), async ({ page }) => {
   await page.getByRole("checkbox", { name: /^Problems: vector clocks/ }).check();
   await page.getByLabel("Set of Problems: vector clocks").selectOption("Set 2");
   await page.locator(".maker-formats button").first().click();
@@ -137,7 +137,7 @@ pageTest("a figure becomes a lesson file, which opens as a problem", at("#draw",
   await page.locator(".step-problem").getByRole("textbox", { name: /^Vector of/ }).first().waitFor();
 });
 
-pageTest("a lecture asks for no name, and shows the key before the next problem", at("#practice-arrows/small/show"), async ({ page }) => {
+pageTest("lecture mode asks for no name, and shows the solution before the next problem", at("#practice-arrows/small/show"), async ({ page }) => {
   await page.keyboard.press("PageDown");
   await page.locator(".problem.is-right .arrow").first().waitFor();
   await page.keyboard.press("PageDown");
@@ -147,7 +147,7 @@ pageTest("a lecture asks for no name, and shows the key before the next problem"
 
 const PUZZLES = { ...at("#puzzles-messages", ".game-target"), query: "?title=Week+9&lessons=puzzles-messages" };
 
-pageTest("a puzzle keeps half a game, warns before a hint, and its moves are graded and printed", PUZZLES, async ({ page, expectAccessible }) => {
+pageTest("a puzzle saves an unfinished game and warns before a hint, and can be graded and printed", PUZZLES, async ({ page, expectAccessible }) => {
   /** @param {string} moves */
   const play = async (moves) => {
     for (const move of moves.split("-")) await page.locator(`[data-move="${move}"][aria-disabled="false"]`).click();
@@ -207,7 +207,7 @@ pageTest("a puzzle keeps half a game, warns before a hint, and its moves are gra
   await page.locator(".paper-bar button:enabled").waitFor();
 });
 
-pageTest("single puzzles are set, played round by round, handed in and graded", at("#teach", ".maker-formats"), async ({ page }) => {
+pageTest("individual puzzles are assigned, played round by round, handed in and graded", at("#teach", ".maker-formats"), async ({ page }) => {
   await button(page, "Puzzles").click();
   await eventually.ok(async () => (await page.getByLabel("How far: The oven").boundingBox()).y < 500);
   await page.getByLabel("How far: The oven").selectOption("Fix it by slots");
@@ -244,7 +244,7 @@ pageTest("single puzzles are set, played round by round, handed in and graded", 
 
 const PHONE = { viewport: { width: 390, height: 844 }, touch: true };
 
-pageTest("on a phone Next is in sight after a win, and a double tap keeps the cure", { ...at("#puzzle-oven-break", ".game-picture"), ...PHONE }, async ({ page }) => {
+pageTest("on a phone Next is visible after a win, and a double tap does not change the chosen fix", { ...at("#puzzle-oven-break", ".game-picture"), ...PHONE }, async ({ page }) => {
   const next = page.locator(".onward .primary");
   for (const lesson of ["#puzzle-oven-break", "#puzzle-oven-fix"]) {
     await page.evaluate((lesson) => (location.hash = lesson), lesson);

@@ -116,21 +116,21 @@ test("the first run builds, waits for no test, and publishes the built-in course
   assert.ok(read(site, "learn/ghost/index.html").includes(`"og:image" content="${BASE}/learn/ghost/picture.png"`));
 });
 
-test("a change to www/course.txt builds again, and its own lessons are linted too", () => {
+test("a change to www/course.txt triggers a rebuild, and its custom lessons are linted", () => {
   upload({ "www/my-course": null, "www/course.txt": "mine.md\n", "www/lessons/mine.md": WRONG });
   const { site, log, compiled } = runWorkflow(light);
   assert.deepEqual([site, compiled], [undefined, true], log);
   assert.match(log, /mine\.md, line \d+: error/);
 });
 
-test("an error in the folder publishes nothing, and the build is cached all the same", () => {
+test("an error in www/my-course prevents publishing, but the build is still cached", () => {
   upload({ "www/course.txt": "", "www/my-course/course.txt": "title: Spring & <fall>\nthruster\nghost\nweek-1.md\n", "www/my-course/week-1.md": WRONG });
   const { site, log, compiled } = runWorkflow(DIST);
   assert.deepEqual([site, compiled, existsSync(join(fork, "target/pages"))], [undefined, true, false], log);
   assert.match(log, /week-1\.md, line \d+: error/);
 });
 
-pageTest("a course in the folder is published without compiling, and plays", { ...BLANK, guided: true }, async ({ page, allow, t }) => {
+pageTest("a course in www/my-course is published without compiling, and can be played", { ...BLANK, guided: true }, async ({ page, allow, t }) => {
   upload({ "www/my-course/week-1.md": LESSON, "www/my-course/ghost.md": LESSON.replace(/^# .*/, "# My own ghost") });
   const { site, log, compiled } = runWorkflow(DIST);
   assert.ok(site && !compiled, log);

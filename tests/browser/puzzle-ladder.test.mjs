@@ -14,7 +14,7 @@ const link = (page, name) => page.getByRole("navigation", { name: "All puzzles" 
 /** @param {Page} page @param {string} round */
 const isAt = (page, round) => page.locator('[aria-current="step"]', { hasText: round }).waitFor();
 
-pageTest("on a phone a win earns its mark and names its bug, and the puzzle goes on at its next round", { ...OVEN, viewport: { width: 390, height: 844 }, touch: true, colorScheme: "dark" }, async ({ page, expectAccessible }) => {
+pageTest("on a phone a win is marked on the ladder and reveals the bug's name, and the puzzle resumes at its next round", { ...OVEN, viewport: { width: 390, height: 844 }, touch: true, colorScheme: "dark" }, async ({ page, expectAccessible }) => {
   for (const move of ["d0.1.1", "d0.1.0"]) await page.locator(`[data-move="${move}"][aria-disabled="false"]`).tap();
   await page.getByRole("button", { name: /^Puzzle 1 of 9/ }).tap();
   await link(page, "The oven, broken with a star").waitFor();
@@ -27,7 +27,7 @@ pageTest("on a phone a win earns its mark and names its bug, and the puzzle goes
   await isAt(page, "Fix it");
 });
 
-pageTest("the side levels unfold by keys, and a stored win goes on at the patch, which earns its mark", OVEN, async ({ page, expectAccessible }) => {
+pageTest("the side levels expand by keyboard, and a won puzzle resumes at the patch round, whose win is marked on the ladder", OVEN, async ({ page, expectAccessible }) => {
   await button(page, "Side levels").press("Enter");
   await link(page, "The group chat").waitFor();
   await expectAccessible();

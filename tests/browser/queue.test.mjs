@@ -5,7 +5,7 @@ import { eventually } from "./waiting.mjs";
 for (const [width, height] of firstUnlessAll([[1440, 900], [390, 844]])) {
   const options = (hash) => ({ guided: true, hash, viewport: { width, height } });
 
-  pageTest(`early retries clog the link with copies, at ${width} px`, options("#fallacies/impatient"), async ({ page, screenshot }) => {
+  pageTest(`early retries congest the link with duplicates, at ${width} px`, options("#fallacies/impatient"), async ({ page, screenshot }) => {
     await page.getByRole("button", { name: "Later", exact: true }).click();
     await page.getByRole("heading", { name: "9 deliveries sent, and Ann is still waiting." }).waitFor();
     await eventually.match(() => page.locator(".instrument-twin").textContent(), /4 of 4 ✓.*2 of 4 ✕.*4 waiting.*5 of 9 messages are copies/);

@@ -110,7 +110,7 @@ async function useClass({ acts, links }) {
 
 const COURSE = `<!doctype html><meta charset="utf-8"><title>Week 3</title><link rel="icon" href="data:,"><main>Week 3</main>`;
 
-pageTest("the script class gives the released results", async ({ page }) => {
+pageTest("the JavaScript API returns the same results as the release", async ({ page }) => {
   const acts = lines("a87a7fd8/tape.txt").slice(1).map((row) => JSON.parse(row));
   const links = ["a3efe764", "a87a7fd8"].map((release) => stored(`${release}/links.txt`, 2).text);
   assertContains(await page.evaluate(useClass, { acts, links }), JSON.parse(fixture("a87a7fd8/script.json")), "script");
@@ -130,7 +130,7 @@ pageTest("a frame sends the released messages to its host page", { html: HOST, r
   assertContains(await last(), { ready: true, lesson: "thruster", step: 2, answered: { choice: 1, right: true } }, "answered");
 });
 
-pageTest("the address of a step with a played run opens that run in the Lab", async ({ another }) => {
+pageTest("a step URL that includes a recorded run opens that run in the Lab", async ({ another }) => {
   const link = stored("a87a7fd8/links.txt", 0);
   await expectState(await another({ hash: `#thruster/3/${link.text.slice(1)}` }), link);
 });
@@ -160,14 +160,14 @@ pageTest("stored progress opens its step and keeps its answers", profile(GUIDED)
 
 const WRITTEN = { "write-lamport": fixture("inputs/wrong-clock.txt"), "write-lamport-before": "// mine", "solved-vector": "yes" };
 
-pageTest("stored exercise texts and solved marks open", profile(WRITTEN, { hash: "#write=lamport" }), async ({ page }) => {
+pageTest("stored exercise code and solved marks are restored", profile(WRITTEN, { hash: "#write=lamport" }), async ({ page }) => {
   await until(async () => (await code(page).text()) === WRITTEN["write-lamport"], "the stored text", 30_000);
   await button(page, "✓ The vector clock").waitFor();
   await button(page, "Bring my program back").click();
   await eventually.equal(() => code(page).text(), "// mine");
 });
 
-pageTest("links to an exercise text and to a figure open them", async ({ another }) => {
+pageTest("released links to exercise code and to a figure still open", async ({ another }) => {
   for (const [name, read] of [["exercise-links.txt", (page) => code(page).text()], ["figure-links.txt", sketch.source]]) {
     const [file, hash] = lines(`a87a7fd8/${name}`)[0].split(" ");
     const page = await another({ hash });
@@ -184,7 +184,7 @@ pageTest("a stored figure opens", profile({ figure: FIGURE, form: "lab" }), asyn
   await eventually.equal(() => sketch.source(page), FIGURE);
 });
 
-pageTest("the script class says when the run of a link has changed", async ({ page }) => {
+pageTest("the JavaScript API reports when a link's run has changed", async ({ page }) => {
   const links = [lines("a3efe764/changed-links.txt")[0], stored("a3efe764/links.txt", 5).text, "thruster"];
   const differs = await page.evaluate(async (links) => {
     const { Lightcone } = await import(new URL("lightcone.js", globalThis.location.href).href);
@@ -204,7 +204,7 @@ pageTest("a session of the first release opens where it was left, also after a r
 
 const FIRST_PROGRESS = { ...record(FIRST_SESSION), "lesson-thruster": "1=0 3=2 2.0" };
 
-pageTest("a visitor of the first release opens a lesson with their progress", profile(FIRST_PROGRESS, { hash: "#thruster/2" }), async ({ page }) => {
+pageTest("lesson progress stored by the first release is migrated", profile(FIRST_PROGRESS, { hash: "#thruster/2" }), async ({ page }) => {
   await page.locator(".guided").waitFor();
   await page.waitForFunction(() => globalThis.localStorage["lightcone-progress-thruster"]?.startsWith("silence! >retry keys+ key-window "));
 });
@@ -263,7 +263,7 @@ pageTest("a course's link opens its title, parts and lessons", { guided: true, q
   await eventually.deepEqual(tiles, ["#thruster", "#ghost", "#challenge-ids"]);
 });
 
-test("the addresses of guides lead to a guide and its section", () => {
+test("released guide URLs resolve to an existing guide and section", () => {
   const moved = new Map(readFileSync(join(DIST, "guides/moved.txt"), "utf8").split("\n").map((line) => line.split(" ")));
   const addresses = ["448f7403", "d223fa9d", "9f7210a0", "2acc4a78", "60d23731"].flatMap((release) => lines(`${release}/addresses.txt`)).filter((address) => address.startsWith("#teach/guide/"));
   assert.ok(addresses.length > 0);
@@ -298,7 +298,7 @@ const GONE = {
   "evidence-clock-sync/crash": "answer 1",
 };
 
-pageTest("a moved step takes its addresses and its answer along, and work on a retired one is kept", profile(GONE, { hash: "#clock-sync/crash", released: ["d223fa9d/constellation"] }), async ({ page, another }) => {
+pageTest("a moved step keeps its old URLs and its answer, and work on a retired step is preserved", profile(GONE, { hash: "#clock-sync/crash", released: ["d223fa9d/constellation"] }), async ({ page, another }) => {
   const go = (hash) => page.evaluate((hash) => (location.hash = hash), hash);
   const expectMoved = async (tab) => {
     await tab.waitForURL(/#constellation\/crash$/);
@@ -335,7 +335,7 @@ pageTest("a moved step takes its addresses and its answer along, and work on a r
   assert.equal(await item("evidence-clock-sync/hearsay"), GONE["evidence-clock-sync/hearsay"]);
 });
 
-pageTest("stored sandbox texts and a sandbox link open", profile(STORED, { hash: "#course" }), async ({ page }) => {
+pageTest("stored sandbox programs and a released sandbox link still open", profile(STORED, { hash: "#course" }), async ({ page }) => {
   const drafts = Object.keys(STORED).filter((name) => name.startsWith("program-"));
   const texts = drafts.map((name) => STORED[name].split("\n").slice(2).join("\n"));
   assert.equal(texts.length, 3);
@@ -399,7 +399,7 @@ pageTest("solved problems, an earlier edition's work, a drawn figure and a dare 
   await page.getByText(/^Dare 2 of/).waitFor();
 });
 
-pageTest("the ladder, the day's record, exams, half-done work and a list of figures open, and are handed in", profile(storage("9f7210a0"), BLANK), async ({ context, another }) => {
+pageTest("the stored ladder, day challenge score, exams, unfinished work and figures load and are handed in", profile(storage("9f7210a0"), BLANK), async ({ context, another }) => {
   await beside(context, teachersFiles("9f7210a0"));
   const page = await another({ hash: "#step/oven" });
   const go = (hash) => page.evaluate((hash) => (location.hash = hash), hash);
@@ -440,7 +440,7 @@ pageTest("the ladder, the day's record, exams, half-done work and a list of figu
   await eventually.deepEqual(async () => (await page.locator(".play-ending li b").allTextContents()).slice(2), ["26", "12"]);
 });
 
-pageTest("rounds, an own cure and an exam for the room open, and the backup is written again", profile(storage("2acc4a78"), BLANK), async ({ context, another }) => {
+pageTest("stored puzzle rounds, a custom fix and a classroom exam load, and the backup can be saved again", profile(storage("2acc4a78"), BLANK), async ({ context, another }) => {
   await beside(context, teachersFiles("2acc4a78"));
   const page = await another({ hash: "#course" });
   const go = (hash) => page.evaluate((hash) => (location.hash = hash), hash);
@@ -459,7 +459,7 @@ pageTest("rounds, an own cure and an exam for the room open, and the backup is w
   await page.getByRole("link", { name: /, broken with a star, patch broken, fixed$/ }).waitFor();
 });
 
-pageTest("a puzzle's frame names it to its host page", profile(storage("2acc4a78"), { html: HOST.replace("#thruster/2", "#step/deposit") }), async ({ page }) => {
+pageTest("an embedded puzzle reports its id to the host page", profile(storage("2acc4a78"), { html: HOST.replace("#thruster/2", "#step/deposit") }), async ({ page }) => {
   await until(() => page.evaluate(() => globalThis.told.at(-1)?.puzzle), "the puzzle's id");
   assertContains(await page.evaluate(() => globalThis.told.at(-1)), { ready: true, screen: "step", puzzle: "deposit", done: true }, "won");
 });
@@ -479,7 +479,7 @@ const RECORDS = {
 };
 
 for (const [release, { heading, scores }] of Object.entries(RECORDS)) {
-  pageTest(`a platform's record of ${release} resumes a teacher's course`, { guided: true, html: PLATFORM, reducedMotion: "reduce" }, async ({ page, context }) => {
+  pageTest(`a SCORM record from release ${release} resumes a teacher's course`, { guided: true, html: PLATFORM, reducedMotion: "reduce" }, async ({ page, context }) => {
     await beside(context, { ...teachersFiles(release), ...LAUNCH_FILES });
     await page.addScriptTag({ content: readFileSync(new URL("node_modules/scorm-again/dist/scorm12.js", import.meta.url), "utf8") });
     const launch = ([record, address]) => {

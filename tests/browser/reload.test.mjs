@@ -8,7 +8,7 @@ import { test } from "node:test";
 import { ALL, CLI, DIST, openPage } from "./harness.mjs";
 import { startServing } from "./program.mjs";
 
-test("a saved lesson shows without a click, at the step that was open", async (t) => {
+test("saving a lesson reloads it automatically at the current step", async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "lightcone-lessons-"));
   t.after(() => rmSync(folder, { recursive: true }));
   const lesson = readFileSync(join(DIST, "lessons/crossed-letters.md"), "utf8");

@@ -13,7 +13,7 @@ function withoutContextMenu() {
 }
 
 for (const view of ["Lanes", "World"]) {
-  pageTest(`a long press opens a message's menu and does not lose it: ${view}`, { touch: true, before: withoutContextMenu }, async ({ page, context }) => {
+  pageTest(`a long press opens a message's menu without dropping the message: ${view}`, { touch: true, before: withoutContextMenu }, async ({ page, context }) => {
     await stage(page, view);
     for (const turn of [1, 2]) {
       await button(page, "Step").click();
@@ -31,7 +31,7 @@ for (const view of ["Lanes", "World"]) {
   });
 }
 
-pageTest("only a browser that is too old is told so", async ({ page, context, another }) => {
+pageTest("the unsupported-browser notice appears only in an outdated browser", async ({ page, context, another }) => {
   await eventually.equal(() => page.getByText("Safari 17.5").count(), 0);
   await context.addInitScript(() => delete HTMLElement.prototype.showPopover);
   await (await another({})).getByText("Safari 17.5").waitFor();

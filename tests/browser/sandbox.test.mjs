@@ -48,7 +48,7 @@ const drop = (page, text) =>
     document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
   }, text);
 
-pageTest("the run follows the text, and stays while the text has a mistake", { ...SANDBOX, hash: "#course" }, async ({ page, expectAccessible }) => {
+pageTest("editing the program updates the run, and the last run stays while the program has an error", { ...SANDBOX, hash: "#course" }, async ({ page, expectAccessible }) => {
   await fromCode(page, "Sandbox");
   await says(page, HELD);
   await expectAccessible();
@@ -82,7 +82,7 @@ pageTest("each lesson's program has the same trace in the page as on the command
   rmSync(folder, { recursive: true });
 });
 
-pageTest("Break it finds a run, and the mended text passes", SANDBOX, async ({ page }) => {
+pageTest("Break it finds a counterexample, and the fixed program passes", SANDBOX, async ({ page }) => {
   await code(page).fill(COUNTER);
   await choose(page, "Your programs", /^A counter/);
   await says(page, HELD);
@@ -111,7 +111,7 @@ pageTest("Break it finds a run, and the mended text passes", SANDBOX, async ({ p
   await says(page, HELD);
 });
 
-pageTest("Break it waits for the interpreter, and finds the command line's run", { guided: true, hash: "#thruster", reducedMotion: "reduce" }, async ({ page, context }) => {
+pageTest("Break it waits for the interpreter and finds the same counterexample as the CLI", { guided: true, hash: "#thruster", reducedMotion: "reduce" }, async ({ page, context }) => {
   let resolve;
   const pressed = new Promise((later) => (resolve = later));
   await context.route(/judge/, (route) => pressed.then(() => route.continue()));
@@ -123,7 +123,7 @@ pageTest("Break it waits for the interpreter, and finds the command line's run",
   await eventually.deepEqual(() => page.locator(".orders .is-story > li > button").allInnerTexts(), narration.map((it) => it.text));
 });
 
-if (ALL) pageTest("Search longer goes on where the search gave up", SANDBOX, async ({ page }) => {
+if (ALL) pageTest("Search longer resumes where the search stopped", SANDBOX, async ({ page }) => {
   await code(page).fill(counting("self.count = number;"));
   await choose(page, "Your programs", /^A counter/);
   await says(page, HELD);
@@ -136,7 +136,7 @@ if (ALL) pageTest("Search longer goes on where the search gave up", SANDBOX, asy
   await eventually.equal(progress, "true,600000");
 });
 
-pageTest("an endless loop and a flood end the run at their line", SANDBOX, async ({ page }) => {
+pageTest("an infinite loop and a message flood each stop the run and report the line", SANDBOX, async ({ page }) => {
   await code(page).fill(counting("loop {}"));
   await says(page, /Line 24:.*steps/);
   await code(page).fill(counting("net.send_all(Message::Add(1)); net.send_all(Message::Add(1));"));
@@ -145,7 +145,7 @@ pageTest("an endless loop and a flood end the run at their line", SANDBOX, async
   await says(page, HELD);
 });
 
-pageTest("a link opens the same run over a text, which is not lost", SANDBOX, async ({ page, another }) => {
+pageTest("a link reproduces its run without losing the user's draft", SANDBOX, async ({ page, another }) => {
   const theirs = counting("loop {}");
   await code(page).fill(theirs);
   await says(page, /steps/);
@@ -177,7 +177,7 @@ pageTest("a link opens the same run over a text, which is not lost", SANDBOX, as
   assert.match(refusal, /sandbox.*lightcone run --link/);
 });
 
-pageTest("a link's text does not run in the page unless the worker has read it", SANDBOX, async ({ page, another }) => {
+pageTest("a linked program does not run in the page until the worker has parsed it", SANDBOX, async ({ page, another }) => {
   await code(page).fill(counting("self.count += 2;"));
   await says(page, "counted twice");
   const { fragment, hash } = await shared(page);
@@ -204,7 +204,7 @@ pageTest("a link's text does not run in the page unless the worker has read it",
   await eventually.equal(() => other.getByText("The run ends before").count(), 0);
 });
 
-pageTest("two tabs keep their own texts, also under an example", { ...SANDBOX, fresh: true }, async ({ page, another }) => {
+pageTest("two tabs keep separate drafts, even after an example is opened", { ...SANDBOX, fresh: true }, async ({ page, another }) => {
   await code(page).fill(`// First\n${COUNTER}`);
   const other = await another(SANDBOX);
   await holds(other, `// First\n${COUNTER}`);
@@ -248,7 +248,7 @@ pageTest("an ordinary lesson loads neither interpreter nor editor, and a failed 
 });
 
 for (const viewport of firstUnlessAll([{ width: 390, height: 800 }, { width: 1440, height: 900 }])) {
-  pageTest(`a teacher's lesson is mended by typing, at ${viewport.width} px`, { ...SANDBOX, hash: "#course", viewport }, async ({ page, expectAccessible }) => {
+  pageTest(`the program in a teacher's lesson can be fixed by typing, at ${viewport.width} px`, { ...SANDBOX, hash: "#course", viewport }, async ({ page, expectAccessible }) => {
     await drop(page, LESSON);
     await button(page, "Two").click();
     await says(page, "counted twice");
@@ -292,7 +292,7 @@ async function openGoal(page) {
   await page.getByText("Edit the program").waitFor();
 }
 
-pageTest("a worker searches a mend, and the run that refutes it is shown", { ...SANDBOX, hash: "#course" }, async ({ page, expectAccessible }) => {
+pageTest("a worker searches for a counterexample to a fix, and the page shows it", { ...SANDBOX, hash: "#course" }, async ({ page, expectAccessible }) => {
   await openGoal(page);
   await code(page).fill(LATE_RETRY);
   await page.getByText("a search under random faults found this one").waitFor();
@@ -304,7 +304,7 @@ pageTest("a worker searches a mend, and the run that refutes it is shown", { ...
   await page.getByText("The retry changed nothing").waitFor();
 });
 
-pageTest("a mend stays open while its search has not answered", { ...SANDBOX, hash: "#course", expectProblems: true }, async ({ page, context }) => {
+pageTest("a goal stays unsolved until the search has checked the fix", { ...SANDBOX, hash: "#course", expectProblems: true }, async ({ page, context }) => {
   await openGoal(page);
   await context.route(/crew/, (route) => route.abort());
   await code(page).fill(counting("self.count = number;"));
@@ -315,7 +315,7 @@ pageTest("a mend stays open while its search has not answered", { ...SANDBOX, ha
   await page.getByText("The retry changed nothing").waitFor();
 });
 
-pageTest("a search that ends after its step was left credits a right fix, and no wrong one", { ...SANDBOX, hash: "#course" }, async ({ page, context }) => {
+pageTest("a search that finishes after the user leaves the step credits only a correct fix", { ...SANDBOX, hash: "#course" }, async ({ page, context }) => {
   await openGoal(page);
   const goal = new URL(page.url()).hash.slice(1);
   const stored = (name) => page.evaluate((name) => localStorage[`lightcone-${name}`] ?? "", name);
@@ -340,7 +340,7 @@ pageTest("a search that ends after its step was left credits a right fix, and no
   assert.ok((await stored("progress-counter")).includes(`${goal.split("/")[1]}+`));
 });
 
-pageTest("the page grades a mend by the search too", { ...SANDBOX, hash: "#course", released: ["d223fa9d/gossip"] }, async ({ page }) => {
+pageTest("grading in the page also searches for counterexamples to a fix", { ...SANDBOX, hash: "#course", released: ["d223fa9d/gossip"] }, async ({ page }) => {
   const [, given] = /^```program\n([^]*?)^```$/m.exec(readFileSync(new URL("../../www/editions/d223fa9d/gossip.md", import.meta.url), "utf8"));
   const course = readFileSync(new URL("../released/data/d223fa9d/whole-course.hand-in.txt", import.meta.url), "utf8");
   const [line] = /^- relay\+ run .*text=/m.exec(course);

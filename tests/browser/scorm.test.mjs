@@ -108,7 +108,7 @@ async function attend(profile, id, record = { core: {} }, launchPage = LAUNCH) {
 
 const scoreOf = (points) => ({ core }) => core.score.raw !== "" && Math.abs(core.score.raw - (100 * points) / POINTS) < 0.01;
 
-test("progress, score and place are reported, resumed in another browser, and kept from the next learner", async () => {
+test("progress, score and location are reported, resume in another browser, and do not leak to the next learner", async () => {
   const profile = await newProfile();
   const first = await attend(profile, "ada");
   await first.course.locator("a.topic[href='#thruster']").click();
@@ -173,7 +173,7 @@ test("a lesson that was finished in an earlier edition stays completed when it i
   assert.deepEqual(Object.values(objectives).map(({ status }) => status), ["completed", "completed"]);
 });
 
-test("lessons that were added cost neither full marks nor completion, also when one is begun", async () => {
+test("newly added lessons do not reduce full marks or undo completion, even after one is started", async () => {
   const released = readFileSync(source("../released/data/9f2a4489/whole-course.suspend-data.txt"), "utf8").trim();
   const work = String(inflateRawSync(Buffer.from(released, "base64url"))).replace("which-first+ answer 3", "which-first! answer 1");
   const session = await attend(await newProfile(), "ada", { core: {}, suspend_data: deflateRawSync(work, { level: 9 }).toString("base64url") });
@@ -221,7 +221,7 @@ async function restored(profile, record) {
   return session.leave();
 }
 
-test("work stays with its package and attempt, and a deleted attempt is only offered", async () => {
+test("work is scoped to its package and attempt, and a deleted attempt is restored only on request", async () => {
   const profile = await newProfile();
   const record = await answered(profile, "Quite so");
   assert.deepEqual(result(record), ["completed", "100"]);
@@ -231,7 +231,7 @@ test("work stays with its package and attempt, and a deleted attempt is only off
   assert.deepEqual(await opened(profile, await restored(profile, AT_QUESTION)), ["completed", "100"]);
 });
 
-test("a wrong answer completes nothing, and a correction in review mode is told, kept and offered", async () => {
+test("a wrong answer does not complete the course, and review mode warns, saves a correction locally and offers it later", async () => {
   const profile = await newProfile();
   const wrong = await answered(profile, "Not at all");
   assert.deepEqual(result(wrong), ["incomplete", "0"]);
@@ -257,7 +257,7 @@ test("a reload of the course's frame keeps the session's work", async () => {
   assert.deepEqual([await session.notices(), result(await session.leave())], [[], ["completed", "100"]]);
 });
 
-test("a record without an attempt resumes whole, and work stored without one is only offered", async () => {
+test("a record without an attempt id resumes fully, and local work without one is restored only on request", async () => {
   const handIn = "lightcone-hand-in 1\nname Ada\nlesson homework\n- >ready+ answer 1\nprogram lamport\ndraft\n| // mine\nend\n";
   const session = await attend(await newProfile(), "ada", { core: {}, suspend_data: deflateRawSync(handIn).toString("base64url") }, WEEK_1);
   await session.reported(hasScore("100"), "the point");
@@ -275,7 +275,7 @@ test("a record without an attempt resumes whole, and work stored without one is 
   await restored(profile, AT_QUESTION);
 });
 
-test("an unreadable record is left alone, and a lesson that does not load is told", async () => {
+test("an unreadable record is not overwritten, and a lesson that fails to load is reported", async () => {
   const damaged = { core: { lesson_status: "incomplete", score: { raw: "80" } }, suspend_data: "cut off" };
   assert.deepEqual(await opened(await newProfile(), damaged), ["incomplete", "80", "unreadable"]);
   const session = await attend(await newProfile(), "ada", AT_QUESTION, FAULTY);

@@ -45,7 +45,7 @@ const results = (page, queries) =>
     });
   }, queries);
 
-pageTest("every name in the glossary finds its definition and where it is taught, and the source texts' terms their lessons", MAP, async ({ page }) => {
+pageTest("every glossary name finds its definition and lesson, and each query in search.txt finds an expected result", MAP, async ({ page }) => {
   await search(page, "clock");
   const failed = [];
   assert.ok(NAMES.length > 500 && EXPECTED.length > 150);
@@ -70,7 +70,7 @@ pageTest("every name in the glossary finds its definition and where it is taught
   assert.deepEqual([all, ofExam, kind].map((found) => practice(found).length), [12, 1, 1]);
 });
 
-pageTest("a result quotes no answer, opens its step, and is there again after Back", MAP, async ({ page, expectAccessible }) => {
+pageTest("a result does not reveal answers, opens its step, and is restored by Back", MAP, async ({ page, expectAccessible }) => {
   await search(page, "2PC blocking");
   await expectAccessible();
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
@@ -95,7 +95,7 @@ pageTest("a result quotes no answer, opens its step, and is there again after Ba
   await eventually.equal(() => page.locator("course-search").isVisible(), false);
 });
 
-pageTest("a dropped lesson is searched, and its text stays text", MAP, async ({ page }) => {
+pageTest("a dropped lesson is searchable, and its HTML is escaped", MAP, async ({ page }) => {
   const lesson = "# Mine\n\nscene: thruster\n\n## Who <img src=x> waits?\n\nThe quokkas do.\n\n```run\nuntil: 1 s\n```\n";
   await page.evaluate((lesson) => localStorage.setItem("lightcone-own-lesson-mine", lesson), lesson);
   await page.reload();
@@ -104,7 +104,7 @@ pageTest("a dropped lesson is searched, and its text stays text", MAP, async ({ 
   assert.equal(await page.getByRole("link", { name: "Step 1 Who <img src=x> waits?" }).getAttribute("href"), "#mine/1");
 });
 
-pageTest("the script is asked for again after a failure, and opens with its packages' licences", { ...MAP, expectProblems: true }, async ({ page, context }) => {
+pageTest("the search script is requested again after a failure, and starts with its dependencies' licences", { ...MAP, expectProblems: true }, async ({ page, context }) => {
   await context.route("**/search.js*", (route) => route.abort(), { times: 1 });
   await page.getByRole("searchbox").fill("leas");
   await page.getByText(/^The search could not be loaded/).waitFor();

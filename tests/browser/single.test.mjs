@@ -33,20 +33,20 @@ pageTest("a lesson step is played, and is still there after a reload", { file, g
   await until(async () => (await page.locator("#step-heading").innerText()) === heading, "the same step");
 });
 
-pageTest("the course is searched, and has no link to the notes, which the file lacks", { file, guided: true, hash: "#course" }, async ({ page }) => {
+pageTest("search works, and the course map does not link to the notes, which the file omits", { file, guided: true, hash: "#course" }, async ({ page }) => {
   await page.getByRole("link", { name: "Practice problems" }).waitFor();
   assert.equal(await page.locator('a[href*="learn/"]').count(), 0);
   await page.getByRole("searchbox").fill("GC pause");
   await page.locator('.found-lessons a[href="#ghost/wakes-up"]').waitFor();
 });
 
-pageTest("a puzzle gives a hint, and takes the move", { file, guided: true, hash: "#step/oven" }, async ({ page }) => {
+pageTest("a puzzle gives a hint and accepts the suggested move", { file, guided: true, hash: "#step/oven" }, async ({ page }) => {
   await button(page, "Hint").click({ clickCount: 2 });
   await page.locator(".game-target.is-hinted").click();
   await page.getByText("1 move · win in 2").waitFor();
 });
 
-pageTest("an own cure is searched", { file, guided: true, hash: "#step/commit/d1.0.0-d1.2.0-d0.1.0-d2.1.0-d1.0.1-t2/own" }, async ({ page }) => {
+pageTest("a custom fix is checked for counterexamples", { file, guided: true, hash: "#step/commit/d1.0.0-d1.2.0-d0.1.0-d2.1.0-d1.0.1-t2/own" }, async ({ page }) => {
   await page.locator("code-editor .cm-content").waitFor();
   await button(page, "Let the network try").click();
   await page.getByText("The network broke it.").waitFor();
@@ -60,7 +60,7 @@ pageTest("an exercise is judged", { file, hash: "#write=lamport" }, async ({ pag
   await sheet.getByText(/^Done. In all small runs/).waitFor();
 });
 
-if (ALL) pageTest("a program in the sandbox is edited, and its run follows", { file, hash: "#sandbox" }, async ({ page }) => {
+if (ALL) pageTest("editing a sandbox program updates its run", { file, hash: "#sandbox" }, async ({ page }) => {
   await page.getByText("No assertion failed in this run.").waitFor();
   const [, program] = /^```program\n([^]*?)^```$/m.exec(readFileSync(new URL("../../examples/counter.md", import.meta.url), "utf8"));
   await code(page).fill(program.replace("self.count += 1", "self.count += 2"));
@@ -77,7 +77,7 @@ if (ALL) pageTest("a log is read", { file }, async ({ page }) => {
   await page.getByRole("status", { name: "What happened" }).getByText(/letters\.log: 2 events at 2 hosts, 0 errors/).waitFor();
 });
 
-if (ALL) pageTest("the matrix is counted in workers", { file }, async ({ page }) => {
+if (ALL) pageTest("the fault matrix is computed in workers", { file }, async ({ page }) => {
   await tab(page, "Setup");
   await button(page, "Fault matrix…").click();
   await page.locator("td[data-level]:not([data-level=unknown])").nth(5).waitFor();
@@ -85,7 +85,7 @@ if (ALL) pageTest("the matrix is counted in workers", { file }, async ({ page })
   await button(page, "Stop").click();
 });
 
-if (ALL) pageTest("a bug in Raft is found in a worker, and told", { file }, async ({ page }) => {
+if (ALL) pageTest("a bug in Raft is found in a worker and narrated", { file }, async ({ page }) => {
   await scene(page, "raft");
   await tab(page, "Setup");
   await page.getByRole("combobox", { name: "Bug" }).selectOption({ label: "vote not persisted" });
@@ -97,7 +97,7 @@ if (ALL) pageTest("a bug in Raft is found in a worker, and told", { file }, asyn
 });
 
 const permissions = ["clipboard-read", "clipboard-write"];
-if (ALL) pageTest("a link names no folder, and opens when it is pasted on the page", { file, permissions }, async ({ page, another, screenshot }) => {
+if (ALL) pageTest("a share link omits the local folder, and opens when pasted into the page", { file, permissions }, async ({ page, another, screenshot }) => {
   await step(page, 3);
   const { link, fragment, hash } = await share(page);
   assert.match(link, /^week%203\.html#v2:/);
@@ -120,7 +120,7 @@ if (ALL) pageTest("a link names no folder, and opens when it is pasted on the pa
   await until(() => other.url().endsWith("#draw"), "the link of a site is opened in the file");
 });
 
-if (ALL) pageTest("the content policy allows no address, and is in force", { file, expectProblems: true }, async ({ page, problems }) => {
+if (ALL) pageTest("the Content Security Policy allows no external source and is enforced", { file, expectProblems: true }, async ({ page, problems }) => {
   const policy = await page.locator("meta[http-equiv=Content-Security-Policy]").getAttribute("content");
   assert.match(policy, /^default-src 'none'/);
   assert.doesNotMatch(policy, /'self'|unsafe-inline|'unsafe-eval'|https?:|file:|\*|script-src[^;]*(blob|data):/);

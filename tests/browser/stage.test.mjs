@@ -36,7 +36,7 @@ for (const [width, height, hand, axis, later, earlier] of [[1440, 900, MOUSE, "x
     await expectDelivered(page);
   });
 
-  if (ALL || hand === MOUSE) pageTest(`keys lose a message, bring it back and delay it, at ${width} px`, at("#fallacies/2"), async ({ page }) => {
+  if (ALL || hand === MOUSE) pageTest(`a message can be lost, restored and delayed by keyboard, at ${width} px`, at("#fallacies/2"), async ({ page }) => {
     await expectDelivered(page);
     await goods(page, "Lose").press("Enter");
     await expectLost(page);
@@ -63,7 +63,7 @@ for (const [width, height, hand, axis, later, earlier] of [[1440, 900, MOUSE, "x
     await expectDelivered(page);
   });
 
-  if (ALL || hand === MOUSE) pageTest(`a card counts the burns, and its menu crashes the node in the past, at ${width} px`, at("#thruster/2"), async ({ page }) => {
+  if (ALL || hand === MOUSE) pageTest(`a card counts the burns, and its menu crashes the node at an earlier turn, at ${width} px`, at("#thruster/2"), async ({ page }) => {
     await card(page, /^Vega.* burns: 1\./).waitFor();
     await tap(page.getByRole("button", { name: "It burns again" }));
     await card(page, /^Vega.* burns: 2\./).waitFor();

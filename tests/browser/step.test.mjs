@@ -18,7 +18,7 @@ const says = (page, caption) => eventually.match(() => page.locator(".game-capti
 /** @param {Page} page */
 const focused = (page) => page.evaluate(() => document.activeElement.getAttribute("aria-label") ?? document.activeElement.textContent);
 
-pageTest("on a phone a message is lost by touch, the win outlives a reload, and a hint costs the star", { ...opening("#step/twice"), ...PHONE, colorScheme: "dark" }, async ({ page, expectAccessible }) => {
+pageTest("on a phone a tap loses a message, a win survives a reload, and a hint forfeits the star", { ...opening("#step/twice"), ...PHONE, colorScheme: "dark" }, async ({ page, expectAccessible }) => {
   await says(page, /^First, a healthy run/);
   await button(page, "Your turn").tap();
   await page.getByRole("button", { name: /^Deliver .* to Bank$/ }).tap();
@@ -55,7 +55,7 @@ pageTest("on a phone a message is lost by touch, the win outlives a reload, and 
   await page.locator(".game-cure.is-sound").waitFor();
 });
 
-pageTest("by keys the first puzzle is won, a cure is judged with motion on, and the Lab gets the run", { ...opening("#step/nowhere"), reducedMotion: "no-preference" }, async ({ page, expectAccessible }) => {
+pageTest("the first puzzle is won and fixed by keyboard with animation enabled, and its run opens in the Lab", { ...opening("#step/nowhere"), reducedMotion: "no-preference" }, async ({ page, expectAccessible }) => {
   await page.getByRole("alert").getByText(/no puzzle “nowhere”/).waitFor();
   await page.locator("h1:focus").waitFor();
   await page.locator(".game-target").first().focus();
@@ -97,7 +97,7 @@ pageTest("by keys the first puzzle is won, a cure is judged with motion on, and 
 
 const FRAME = { width: 760, height: 460 };
 
-pageTest("in a low frame an own cure is refused, attacked and proved, and outlives a reload", { ...opening("#step/commit/d1.0.0-d1.2.0-d0.1.0-d2.1.0-d1.0.1-t2/fix"), query: "?embed", viewport: FRAME }, async ({ page, another, expectAccessible }) => {
+pageTest("in a short iframe custom fixes are rejected, refuted or proved, and the draft survives a reload", { ...opening("#step/commit/d1.0.0-d1.2.0-d0.1.0-d2.1.0-d1.0.1-t2/fix"), query: "?embed", viewport: FRAME }, async ({ page, another, expectAccessible }) => {
   await button(page, "Write my own").click();
   const given = await code(page).text();
   const cure = (line) => given.replace("self.state = State::Aborted;", line);

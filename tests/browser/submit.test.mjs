@@ -21,7 +21,7 @@ const judged = (name) => spawnSync(CLI, ["judge", path(name)], { encoding: "utf8
 /** @param {Page} page @param {string | RegExp} words */
 const says = (page, words) => page.getByRole("status", { name: "What came of the program" }).filter({ hasText: words }).waitFor();
 
-pageTest("a wrong text is refuted and its mend passes, as on the command line", SANDBOX, async ({ page, expectAccessible }) => {
+pageTest("an incorrect program fails and the fixed one passes, as on the command line", SANDBOX, async ({ page, expectAccessible }) => {
   await code(page).fill(text("once/wrong-table-in-memory"));
   await says(page, "holds in run 1");
   await eventually.match(() => page.locator(".workload").innerText(), /The rule\.[^]*Deposit\(u64\)/);
@@ -45,7 +45,7 @@ pageTest("a wrong text is refuted and its mend passes, as on the command line", 
   await eventually.match(() => page.locator(".stage-caption").innerText(), /Run 1 has no faults/);
 });
 
-pageTest("Stop ends the workers, and the editor completes the workload's names", SANDBOX, async ({ page }) => {
+pageTest("Stop terminates the workers, and the editor autocompletes the workload's identifiers", SANDBOX, async ({ page }) => {
   const right = text("register/right");
   await code(page).fill(right);
   await says(page, "holds in run 1");

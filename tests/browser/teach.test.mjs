@@ -27,7 +27,7 @@ pageTest("Teach shows the manual's table, and leads to a lecture", { guided: tru
   await page.getByRole("heading", { name: "The course" }).waitFor();
 });
 
-pageTest("a lesson prints without answers, and as the key", { guided: true, hash: "#thruster/keys", released: ["thruster"], colorScheme: "dark" }, async ({ page, expectAccessible }) => {
+pageTest("a lesson prints as a worksheet without answers and as an answer key", { guided: true, hash: "#thruster/keys", released: ["thruster"], colorScheme: "dark" }, async ({ page, expectAccessible }) => {
   const progress = () => page.evaluate(() => localStorage["lightcone-progress-thruster"]);
   await page.locator(".answer").first().waitFor();
   const before = await progress();
@@ -59,12 +59,12 @@ pageTest("a lesson prints without answers, and as the key", { guided: true, hash
   await eventually.equal(progress, before);
 });
 
-pageTest("a challenge's key begins with the task, and calls its first text wrong", { hash: "#teach/key/challenge-once" }, async ({ page }) => {
+pageTest("a challenge's answer key begins with the task and labels the starting program as wrong", { hash: "#teach/key/challenge-once" }, async ({ page }) => {
   await whole(page);
   await eventually.match(() => page.locator(".paper").innerText(), /The rule\.[^]*The starting program, which is wrong[^]*impl Node[^]*Outline of a solution/);
 });
 
-pageTest("a worksheet has its program, and marks the line to mend", { hash: "#teach/worksheet/chain", released: ["d223fa9d/chain"] }, async ({ page, expectAccessible }) => {
+pageTest("a worksheet includes its program and marks the line to fix", { hash: "#teach/worksheet/chain", released: ["d223fa9d/chain"] }, async ({ page, expectAccessible }) => {
   await whole(page);
   await eventually.match(() => page.locator(".paper-program").innerText(), /enum Message[^]*fn always/);
   const mend = page.locator("section", { hasText: "Confirm a write only when it is safe" });
@@ -73,7 +73,7 @@ pageTest("a worksheet has its program, and marks the line to mend", { hash: "#te
   await expectAccessible();
 });
 
-pageTest("a table of settings is empty on the worksheet and measured in the key", { hash: "#teach/worksheet/ghost", released: ["ghost"] }, async ({ page }) => {
+pageTest("a table of settings is empty on the worksheet and filled in on the answer key", { hash: "#teach/worksheet/ghost", released: ["ghost"] }, async ({ page }) => {
   const cells = () => page.locator(".paper-board tbody td").allTextContents();
   await whole(page);
   await eventually.deepEqual(async () => [...new Set(await cells())], [""]);
@@ -83,7 +83,7 @@ pageTest("a table of settings is empty on the worksheet and measured in the key"
   await eventually.ok(async () => (await cells()).every((cell) => /[✓✗]/.test(cell)));
 });
 
-pageTest("a chosen lesson is linted, listed, and printed with its figure", { guided: true, hash: "#teach" }, async ({ page }) => {
+pageTest("an uploaded lesson is linted, listed, and printed with its figure", { guided: true, hash: "#teach" }, async ({ page }) => {
   const chooser = page.getByLabel("Lessons or hand-ins");
   await chooser.setInputFiles({ name: "wrong.md", mimeType: "text/markdown", buffer: Buffer.from("# T\n\n## Why?\n\n- a\n- b\n") });
   await page.getByRole("dialog", { name: "Lesson check" }).getByText(/a question needs two choices/).waitFor();
@@ -97,7 +97,7 @@ pageTest("a chosen lesson is linted, listed, and printed with its figure", { gui
   await page.getByText("Both follow from Alice's 2 messages.").waitFor();
 });
 
-pageTest("a chosen hand-in is graded", { guided: true, hash: "#teach" }, async ({ page }) => {
+pageTest("an uploaded hand-in is graded", { guided: true, hash: "#teach" }, async ({ page }) => {
   await page.getByLabel("Lessons or hand-ins").setInputFiles(fileURLToPath(new URL("../../examples/ada.hand-in.txt", import.meta.url)));
   await page.getByRole("dialog", { name: "Grading report" }).getByRole("row", { name: /Ada/ }).waitFor();
 });

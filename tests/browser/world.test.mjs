@@ -9,7 +9,7 @@ import { button, scene, step } from "./words.mjs";
 const world = (page) => page.getByRole("group", { name: "Nodes and packets" });
 
 for (const [width, height, colorScheme] of firstUnlessAll([[390, 844, "dark"], [1440, 900, "light"]])) {
-  pageTest(`a tap offers to lose a letter in the world at ${width} px`, { viewport: { width, height }, colorScheme, touch: true }, async ({ page, expectAccessible }) => {
+  pageTest(`tapping a message in the world view offers to lose it, at ${width} px`, { viewport: { width, height }, colorScheme, touch: true }, async ({ page, expectAccessible }) => {
     await scene(page, "crossed-letters");
     await stage(page, "World");
     await step(page);
@@ -23,7 +23,7 @@ for (const [width, height, colorScheme] of firstUnlessAll([[390, 844, "dark"], [
   });
 }
 
-pageTest("export gives the world while it is shown", async ({ page }) => {
+pageTest("Export saves the world view while that view is shown", async ({ page }) => {
   await scene(page, "thruster");
   const exported = async () => {
     await button(page, "Export").click();
@@ -36,7 +36,7 @@ pageTest("export gives the world while it is shown", async ({ page }) => {
   assert.doesNotMatch(await exported(), /<title>Network</);
 });
 
-pageTest("in a lesson the world shows no more than the step's node knows", { guided: true, hash: "#thruster/1", released: ["thruster"] }, async ({ page, expectAccessible }) => {
+pageTest("in a lesson the world view shows only what the step's node knows", { guided: true, hash: "#thruster/1", released: ["thruster"] }, async ({ page, expectAccessible }) => {
   await button(page, "World").click();
   await world(page).getByRole("button", { name: /^Vega.*burns: \?.*not seen from here/ }).waitFor();
   await expectAccessible();

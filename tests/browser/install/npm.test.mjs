@@ -90,7 +90,7 @@ test("the class runs in a page that esbuild built, with the module copied beside
 });
 
 for (const [module, resolution] of [["nodenext", "nodenext"], ["esnext", "bundler"]]) {
-  test(`tsc accepts the types and finds a wrong act, resolving as ${resolution}`, () => {
+  test(`tsc accepts the types and rejects an invalid act, with ${resolution} module resolution`, () => {
     const opening = 'import init, { Lightcone, type EventRow } from "lightcone";\nawait init();\nconst run = new Lightcone("thruster", 7);\n';
     write("right.ts", `${opening}run.act({ act: "drop", message: run.inFlight()[0] });\nexport const events: EventRow[] = run.events();\n`);
     write("wrong.ts", `${opening}run.act({ act: "explode", node: 1 });\n`);

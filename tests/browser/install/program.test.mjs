@@ -42,7 +42,7 @@ if (ARCHIVE) {
   });
 }
 
-test("serve shows a lesson, and has the script class and the workers", async (t) => {
+test("serve provides a lesson, the JavaScript API and the workers", async (t) => {
   const origin = await startServing(t, program, folder);
   const { page, problems, settle, close } = await openPage({ origin, guided: true, hash: "#crossed-letters/which-first" });
   t.after(close);
@@ -66,7 +66,7 @@ test("serve shows a lesson, and has the script class and the workers", async (t)
   }
 });
 
-test("run gives the known trace", () => {
+test("run prints the expected trace hash", () => {
   assert.ok(run(0, "run", "thruster").includes(HASH));
 });
 
@@ -79,7 +79,7 @@ test("check finds the stale read", () => {
   assert.match(run(1, "check", "stale-read.edn"), /Linearizable +broken\n +Sequential +kept/);
 });
 
-test("judge tells a right clock from a wrong one", () => {
+test("judge accepts a correct clock and rejects an incorrect one", () => {
   writeFileSync(join(folder, "solved.rs"), run(0, "exercise", "lamport", "--solution"));
   assert.match(run(0, "judge", "solved.rs"), /^Kept in all small runs/);
   run(1, "judge", "lamport-wrong.txt");
