@@ -1,5 +1,5 @@
-/*! A smoke test in Firefox: a lesson step is played to its answer, a figure keeps its size, runs have the native program's
- * hashes, and the single file starts its workers.
+/*! Smoke tests in Firefox: a lesson step can be answered, a figure keeps its size, trace hashes match the native program's, and
+ * the single-file build starts its workers.
  *
  * Playwright drives only its own patched Firefox, so Puppeteer drives the system's, over WebDriver BiDi.
  */
@@ -14,7 +14,7 @@ import { ALL, CLI, DIST, DOWNLOADS, screenshot } from "./harness.mjs";
 import { MOUNT, serve } from "./serve.mjs";
 import { skipBeats } from "./waiting.mjs";
 
-/** Telemetry, updates and other background requests are off, in addition to what Puppeteer's own profile turns off. */
+/** Preferences that disable telemetry, updates and other background requests, beyond those that Puppeteer disables. */
 const PREFERENCES = {
   "app.normandy.enabled": false,
   "app.update.auto": false,
@@ -31,13 +31,13 @@ const PREFERENCES = {
   "network.connectivity-service.enabled": false,
   "services.settings.server": "data:,#remote-settings-dummy/v1",
   "toolkit.telemetry.enabled": false,
-  // No name is resolved and no proxy is used, so a request that is left cannot leave the machine.
+  // DNS and proxies are disabled, so any remaining request cannot leave the machine.
   "network.dns.disabled": true,
   "network.proxy.type": 0,
   "network.trr.mode": 5,
 };
 
-/** All files run at once, so a limit only ends a test that has failed. */
+/** Timeout in milliseconds. It is generous because test files run concurrently; only a failing test should reach it. */
 const MAX_WAIT = 120_000;
 
 let server;
@@ -62,8 +62,8 @@ after(async () => {
 });
 
 /**
- * Registers a test of the page at `hash`, or of the single file at the address `file`. It also fails on a script error, a
- * failed request, or one to another host.
+ * Registers a test that opens `hash` on the site, or in the single-file build if its URL `file` is given. The test also fails
+ * on a script error, a failed request or a request to another host.
  */
 function firefoxTest(name, hash, body, file) {
   test(name, { timeout: 600_000 }, async (t) => {
@@ -97,7 +97,7 @@ function firefoxTest(name, hash, body, file) {
   });
 }
 
-/** Runs in the page: how many colours the largest canvas has, and a checksum of its pixels. */
+/** Runs in the page. Returns the number of colours on the largest canvas and a checksum of its pixels. */
 function paint() {
   const area = (canvas) => canvas.clientWidth * canvas.clientHeight;
   const [canvas] = [...document.querySelectorAll("canvas")].sort((a, b) => area(b) - area(a));
@@ -121,7 +121,7 @@ firefoxTest("a lesson step is played to its answer", "#thruster/1", async (page)
   assert.notEqual(answered.checksum, asked.checksum, "the answer's run is painted");
 });
 
-/** Runs in the page: the sizes that the figure has in ten frames, and whether it ever overflows its box. */
+/** Runs in the page. Returns the figure's distinct sizes over ten frames, marking those that overflow its container. */
 async function figureSizes() {
   const [box, sizes] = [document.querySelector(".sketch"), []];
   for (let frame = 0; frame < 15; frame++) {
@@ -132,7 +132,7 @@ async function figureSizes() {
   return [...new Set(sizes.slice(-10))];
 }
 
-// This needs scrollbars that take room, as headless Firefox has them.
+// This test needs scrollbars that take up layout space, as they do in headless Firefox.
 firefoxTest("a figure keeps its size in a container with fractional dimensions", "#practice/vector/3", async (page) => {
   await page.waitForSelector(".sketch .lane");
   assert.match((await page.evaluate(figureSizes)).join(", "), /^\d+ × \d+$/);
@@ -141,7 +141,7 @@ firefoxTest("a figure keeps its size in a container with fractional dimensions",
 });
 
 if (ALL) firefoxTest("trace hashes match the native program's", "", async (page) => {
-  // Timers and retries, drifting clocks, and random delays.
+  // These scenes cover timers and retries, drifting clocks, and random delays.
   for (const scene of ["thruster", "clock-sync", "herd"]) {
     const [, native] = /^trace hash ([0-9a-f]{64})$/m.exec(execFileSync(CLI, ["run", scene], { encoding: "utf8" }));
     const inFirefox = await page.evaluate(async (scene) => {

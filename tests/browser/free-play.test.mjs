@@ -1,4 +1,6 @@
-/*! Free play, from the Lab, the ladder and the sandbox, and back. `tests/system/free_play.rs` has the logic. */
+/*! Tests navigation between free play and the Lab, the puzzle ladder and the sandbox. `tests/system/free_play.rs` tests the
+ * logic.
+ */
 
 import { pageTest } from "./harness.mjs";
 import { button, eventually, scene, status } from "./words.mjs";

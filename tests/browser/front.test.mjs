@@ -1,4 +1,4 @@
-/*! The pages around the lessons: the front page, the course map and lecture mode; and a step that runs another scene. */
+/*! Tests the front page, the course map, lecture mode, and a lesson step that runs a different scene. */
 
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
@@ -24,7 +24,7 @@ for (const [colorScheme, viewport] of [["light", { width: 1366, height: 657 }], 
     await section(page, "Course").click();
     await eventually.equal(() => page.locator(".module .is-core").first().getAttribute("href"), lesson);
     await page.getByText(/three parts and a project, in about \d+ minutes/).waitFor();
-    // The module's ending is no lesson of a part.
+    // The extra entry is the module's ending, which `LESSONS` does not count.
     await eventually.equal(() => page.locator(":is(.module, .further, .parts) .topic:not(.is-played)").count(), LESSONS + 1);
     await eventually.deepEqual(() => page.locator(".incident:has(svg) b").allTextContents(), ["MSS-23", "MSS-17", "Antarctica", "Constellation Clock Sync"]);
     await eventually.ok(() => page.locator(".outcome").evaluateAll((all) => all.length === 5 && all.every((it) => it.getBoundingClientRect().bottom <= innerHeight)), "the outcomes are on the first screen");
@@ -76,7 +76,7 @@ pageTest("the front page links to Step, Draw, Course and Teach, and #home/switch
   await eventually.equal(() => page.getByRole("combobox", { name: "Scene" }).inputValue(), "switches");
 });
 
-/** Runs in a page: the timer that stores the session never rings, so it is stored only when the page is left. */
+/** Runs in the page. Postpones the autosave timer, so that the session is saved only when the page is left. */
 function storeLate() {
   const set = setTimeout;
   globalThis.setTimeout = (then, millis, ...rest) => set(then, millis === 500 ? 600_000 : millis, ...rest);
@@ -139,7 +139,7 @@ pageTest("the user can leave a lesson for the course map while its table is bein
   await page.locator(".board progress").waitFor();
   await page.getByRole("link", { name: "Course", exact: true }).click();
   await until(async () => page.workers().length === 0, "the workers have ended");
-  // The table's timer comes once more.
+  // Wait for the table's timer, which fires once more.
   await page.waitForTimeout(1000);
   await page.locator(".incident").first().click();
   await page.locator("#step-heading").waitFor();
@@ -161,7 +161,7 @@ pageTest("a step that runs a different scene still belongs to its own lesson", v
   await eventually.deepEqual(() => page.evaluate(() => [localStorage["lightcone-progress-thruster"], localStorage["lightcone-progress-crossed-letters"] ?? null]), ["1+ >2+ 3 4", null]);
   await page.reload();
   await question.waitFor();
-  // A bare address resumes a session that an earlier release has left.
+  // A URL without a fragment resumes a session stored by an earlier release.
   await page.evaluate(() => localStorage.removeItem("lightcone-last-lesson"));
   await page.goto(address.split("#")[0]);
   await question.waitFor();

@@ -1,6 +1,7 @@
-/*! Gestures at a human pace, with motion on: a drag is one slow stroke, and taps are aimed first and come 0.4 s apart.
+/*! Tests gestures at a human pace with animation enabled. A drag is one slow stroke. Taps are aimed in advance and come 0.4 s
+ * apart.
  *
- * The full size solves every goal that takes a drag or several taps, by mouse and by finger.
+ * The full suite solves every goal that needs a drag or several taps, by mouse and by touch.
  */
 
 import assert from "node:assert/strict";
@@ -19,14 +20,14 @@ import { eventually, settled } from "./words.mjs";
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 /** The time between two taps, in milliseconds. */
 const GAP = 400;
-/** The longest move of a drag between two looks at the page, in pixels. */
+/** Maximum distance that a drag moves between two checks of the page, in pixels. */
 const STRIDE = 10;
-/** The goals of the small size, by width. */
+/** The goals tested without `--all`, keyed by viewport width. */
 const SAMPLE = { 390: ["real-causes/wreck-the-file", "ghost/raise-the-fence"], 1440: ["heartbeats/healthy"] };
 
 /**
- * Runs in a page. A timer that is longer than the gap waits for the last tap, however slow the machine is. Playback takes
- * its longest step in each frame, which saves frames and moves a target all the further.
+ * Runs in the page. Defers timers longer than `gap` until after the last tap, however slow the machine is. Also speeds up the
+ * clock so that playback takes its maximum step in each frame, which saves frames and moves targets further.
  * @param {number} gap
  */
 function setClocks(gap) {
@@ -49,7 +50,7 @@ async function pointerOf(page, isFinger) {
   return { isFinger, down: (at) => touch("touchStart", at), move: (at) => touch("touchMove", at), up: () => touch("touchEnd") };
 }
 
-/** Waits until no tap waits and nothing plays. @param {Page} page */
+/** Waits until no tap is pending and playback has stopped. @param {Page} page */
 const still = (page) => eventually.ok(() => page.evaluate(() => !globalThis.framesRequested && !document.querySelector(".tap-mark")), "the run comes to rest");
 
 /** @param {Page} page @param {string} address */
@@ -65,7 +66,7 @@ async function open(page, address) {
 }
 
 /**
- * Taps places one after the other, each with the slip of a real hand. The targets at those places must stay for their turn.
+ * Taps each point in order, slipping slightly as a real hand does. Asserts that no target moves before it is tapped.
  * @param {Page} page
  * @param {Pointer} pointer
  * @param {Point[]} places
@@ -90,7 +91,7 @@ async function taps(page, pointer, places, targets = []) {
 }
 
 /**
- * Drags in one stroke. After each move `way` says on which side the aim lies: 1, -1, or 0 if it is reached.
+ * Drags `grip` in one stroke. After each move, `way` returns the direction of the destination: 1, -1, or 0 once reached.
  * @param {Pointer} pointer
  * @param {Locator} grip
  * @param {"x" | "y"} axis
@@ -113,16 +114,22 @@ async function stroke(pointer, grip, axis, way) {
   await still(page);
 }
 
-/** The axis along which time runs in the lanes. @param {Page} page */
+/** Returns the time axis of the space-time diagram. @param {Page} page */
 const timeAxis = async (page) => ((await page.locator(".pic.is-downwards").count()) ? "y" : "x");
 
 /** @param {Locator} handle */
 const axisOf = async (handle) => ((await handle.getAttribute("aria-orientation")) === "vertical" ? "y" : "x");
 
-/** Drags a dial's handle to a value, or to its other choice. @param {Pointer} pointer @param {Locator} handle @param {"x" | "y"} axis @param {string} value */
+/**
+ * Drags a dial's handle to `value`, or to its other option if `value` is not numeric.
+ * @param {Pointer} pointer
+ * @param {Locator} handle
+ * @param {"x" | "y"} axis
+ * @param {string} value
+ */
 async function dragTo(pointer, handle, axis, value) {
   const read = () => handle.evaluate((it) => ({ now: Number(it.ariaValueNow), text: it.ariaValueText }));
-  // A key shows which way the value rises, without a replay.
+  // Use arrow keys to find the direction in which the value increases. Reduced motion avoids a replay.
   await handle.page().emulateMedia({ reducedMotion: "reduce" });
   await settled(handle.page());
   const first = await read();
@@ -139,7 +146,7 @@ async function dragTo(pointer, handle, axis, value) {
   });
 }
 
-/** Solves a goal by the handles and messages of its picture, as far as it has them. @param {Page} page @param {Pointer} pointer */
+/** Solves a goal, using the handles and messages in its picture where possible. @param {Page} page @param {Pointer} pointer */
 async function solve(page, pointer, step) {
   for (const [name, value] of step.settings) {
     const handle = page.locator(`[data-dial="${name}"]:visible`).first();
@@ -151,7 +158,7 @@ async function solve(page, pointer, step) {
   const tapped = ({ verb, message }) => page.locator(verb === "tap" ? `#${message}, [data-message=${message}]` : `[data-delays=${message}]`).first();
   const onwards = async () => Number(!(await isSolved(page, 0)));
   for (const acts = [...step.acts]; acts.length; ) {
-    // A message that is sent only after an earlier act is aimed at when it is there.
+    // Some messages are sent only after an earlier act, so aim only at those that already exist.
     const [targets, places] = [[], []];
     while (acts.length && (await tapped(acts[0]).count())) targets.push(tapped(acts.shift()));
     for (const target of targets) places.push(await middle(target));
@@ -166,7 +173,7 @@ async function solve(page, pointer, step) {
   }
 }
 
-/** Whether a goal takes several taps, or may take a drag. One with a `mend` is solved by typing. */
+/** Returns whether a goal needs several taps or may need a drag. Goals with a `mend` block are solved by typing. */
 const takesGesture = ({ step, address }) =>
   step.mend === undefined &&
   (Object.values(SAMPLE).flat().includes(address) ||
@@ -174,7 +181,7 @@ const takesGesture = ({ step, address }) =>
     step.acts.some((act) => act.verb === "drag") ||
     step.settings.some(([, value]) => /\d/.test(value)));
 
-// A puzzle is played on a board, where no time passes.
+// Puzzles are excluded because no time passes on their board.
 const GOALS = LESSONS.filter((lesson) => !lesson.startsWith("puzzles-")).flatMap((lesson) => steps(ROOT, lesson).map((step) => ({ step, address: `${lesson}/${step.id}` })));
 
 for (const [width, height] of [[390, 844], [1440, 900]]) {

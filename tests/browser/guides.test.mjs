@@ -1,4 +1,4 @@
-/*! What an author finds in the page: the guides below Teach, and the Lab's names for a lesson. */
+/*! Tests the in-page help for lesson authors: the guides under Teach, and the Lab's "Names for a lesson" list. */
 
 import assert from "node:assert/strict";
 import { pageTest } from "./harness.mjs";

@@ -1,6 +1,6 @@
-/*! What stays in sight in lecture mode, and in a frame of 760 × 450: embedded, or inside the SCORM launch page.
+/*! Tests that content stays visible in lecture mode and in a 760 × 450 iframe, either embedded or in the SCORM launch page.
  *
- * The small size has one lesson of each sort of picture. `tests/system/lessons/frames.rs` checks the cards of every step.
+ * Without `--all`, one lesson per kind of picture is tested. `tests/system/lessons/frames.rs` checks the cards of every step.
  */
 
 import assert from "node:assert/strict";
@@ -12,12 +12,15 @@ import { eventually, settled } from "./waiting.mjs";
 
 const source = (path) => new URL(`../../${path}`, import.meta.url);
 
-/** Lanes with cards, and logs. The full size adds the module, and the other instruments, a chart and a program. */
+/**
+ * The lessons to test. The default two cover lanes with cards, and logs. The full suite adds the core module, the other
+ * instruments, a chart and a program.
+ */
 const LESSONS = ALL ? [...CORE, "timeouts", "audit", "cascade", "chaos-day", "chain"] : ["thruster", "raft"];
-/** The present lesson shows no code. */
+/** A released edition of `chain`, used because the current edition shows no code. */
 const released = ["d223fa9d/chain"];
 
-/** A lesson's steps: their ids, their number of answers, and the labels of the rows that they pick for their cards. */
+/** Returns the id, the number of answers and the card row labels of each step of a lesson. */
 function steps(lesson) {
   return readFileSync(source(`www/${lesson === "chain" ? "editions/d223fa9d" : "lessons"}/${lesson}.md`), "utf8").split(/^## /m).slice(1).map((written) => {
     const step = written.replace(/^```beats\n[^]*?^```$/m, "");
@@ -27,7 +30,7 @@ function steps(lesson) {
   });
 }
 
-/** Runs in a page: each canvas keeps the texts that were last painted inside it. */
+/** Runs in the page. Records the strings drawn on each canvas since it was cleared: in `texts` if they fit, otherwise in `cut`. */
 function watchTexts() {
   const painter = CanvasRenderingContext2D.prototype;
   const { clearRect, fillText } = painter;
@@ -45,7 +48,7 @@ function watchTexts() {
   };
 }
 
-/** The elements of a selector that are cut off or covered, and the texts that leave a canvas. */
+/** Returns the text of matching elements that are clipped or covered, and any strings that overflow a canvas. */
 const outOfSight = (frame, selector) =>
   frame.evaluate((selector) => {
     const isSeen = (it) => {
@@ -78,7 +81,7 @@ pageTest("lecture mode shows lettered answers before the run and the conclusion 
   await eventually.match(() => page.locator(".ballot > .is-right:nth-child(2)").innerText(), /It burns again\s+✓/);
   assert.deepEqual(await page.locator(".guided-stage").boundingBox(), stage);
   await expectAccessible();
-  // Two of these answers have rings in the picture.
+  // Two of these answers are also drawn as rings in the picture.
   await open(page, "crossed-letters/which-first/show", 0);
   await eventually.equal(() => page.locator(".answer").count(), steps("crossed-letters")[0].answers);
 });
@@ -102,7 +105,7 @@ if (ALL) {
 for (const [name, address] of [["an embedded frame", "?embed#thruster"], ["the SCORM launch page", "scorm.html"]]) {
   pageTest(`at 760 × 450, ${name} keeps Next, the answers and the card rows visible`, { ...BLANK, guided: true, released, before: watchTexts }, async ({ context, another }) => {
     await context.route(/\/scorm\.(html|css|js)$/, (route) => route.fulfill({ path: source(`www/scorm/${route.request().url().split("/").at(-1)}`).pathname }));
-    // A platform that accepts every call.
+    // Stub the SCORM API so that every call succeeds.
     const platform = `API = new Proxy({}, { get: (_, name) => () => ({ LMSGetValue: "", LMSGetLastError: "0" })[name] ?? "true" })`;
     const html = `${BLANK.html}<script>${platform}</script><iframe src="${MOUNT}${address}" width="760" height="450" frameborder="0"></iframe>`;
     const page = await another({ html, waitFor: null });

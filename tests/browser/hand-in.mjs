@@ -1,4 +1,4 @@
-/*! What the tests of hand-ins and of the SCORM package do alike. `page` may be a frame. */
+/*! Helpers shared by the hand-in and SCORM tests. A `page` argument may also be a frame. */
 
 import { readFileSync } from "node:fs";
 import { button, dialog } from "./words.mjs";
@@ -10,7 +10,7 @@ export async function openHandIn(page) {
   return dialog(page, /^(Hand in|Grading report)$/);
 }
 
-/** Chooses a file in the dialog and restores it. */
+/** Restores progress from the hand-in `text` through the "Hand in" dialog, and returns the dialog. */
 export async function restore(page, text) {
   const sheet = await openHandIn(page);
   await sheet.getByLabel(/^Choose hand-ins/).setInputFiles({ name: "ada.hand-in.txt", mimeType: "text/plain", buffer: Buffer.from(text) });
@@ -19,13 +19,13 @@ export async function restore(page, text) {
   return sheet;
 }
 
-/** The name and text of the file that a click saves. */
+/** Clicks `control` and returns the name and contents of the downloaded file. */
 export async function saved(control) {
   const [download] = await Promise.all([control.page().waitForEvent("download"), control.click()]);
   return { name: download.suggestedFilename(), text: readFileSync(await download.path(), "utf8") };
 }
 
-/** Gives the answer with these words, and waits for the reply. */
+/** Clicks the answer labelled `words` and waits for the feedback. */
 export async function answer(page, words) {
   await button(page, words).click();
   await page.locator(".said").waitFor();

@@ -1,4 +1,4 @@
-/*! Handing in: the file that a learner saves, restoring it in another browser, and grading by drop. */
+/*! Tests hand-in files: saving one, restoring it in another browser, and grading dropped files. */
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
@@ -13,11 +13,11 @@ import { GAP } from "./solutions.mjs";
 import { button, dialog, eventually, settled, until } from "./words.mjs";
 
 const at = (hash, more = {}) => ({ guided: true, hash, reducedMotion: "reduce", ...more });
-/** A learner who has given a name sees points. */
+/** Page options that store a learner's name, so that points are shown. */
 const NAMED = { before: () => location.protocol === "http:" && (localStorage["lightcone-name"] ??= "Ada") };
 const go = (page, hash) => page.evaluate((hash) => (location.hash = hash), hash);
 
-/** What `lightcone grade --csv` prints for files, by name. */
+/** Returns the output of `lightcone grade --csv` for `files`, which maps file names to contents. */
 function grade(files) {
   const cwd = mkdtempSync(join(tmpdir(), "lightcone-grade-"));
   for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
@@ -33,7 +33,7 @@ async function editor(page) {
   return code(page);
 }
 
-/** Closes the exercise, which a reload would open again while it has the address. */
+/** Closes the exercise and waits for the URL to change, so that a reload does not reopen it. */
 async function closeEditor(page) {
   await button(dialog(page, "Write it in Rust"), "Close").click();
   await page.waitForFunction(() => !location.hash.startsWith("#write="));
@@ -86,7 +86,7 @@ pageTest("answers, goals and code are saved, graded, and merged with the work in
   await other.close();
 });
 
-/** What a profile stores, without its settings and sessions. */
+/** Returns the profile's local storage entries, excluding settings and sessions. */
 const work = (page) => page.evaluate(() => Object.entries(localStorage).filter(([key]) => !/^lightcone-(session-|theme|form|step-of|restored-)/.test(key)).sort());
 
 pageTest("restoring the ladder, dares, practice, exams and figures into an empty profile also updates the current screen", at("#play"), async ({ page, screenshot }) => {
@@ -153,7 +153,7 @@ pageTest("restoring the ladder, dares, practice, exams and figures into an empty
 
 pageTest("Next after a wrong answer earns the point even while the run is still playing", at("#thruster/silence", { ...NAMED, reducedMotion: "no-preference" }), async ({ page }) => {
   await button(page, "Vega did not burn").waitFor();
-  // No frame comes in between, so the run cannot end first.
+  // No animation frame runs between the two clicks, so the run cannot finish first.
   const hadResult = await button(page, "Vega did not burn").evaluate(async (wrong) => {
     wrong.click();
     for (let nth = 0; nth < 100; nth++) await null;
@@ -251,7 +251,7 @@ pageTest("a wrong answer earns its point only if an earlier release forced that 
   await go(page, "#course");
   await page.reload();
   await page.getByText(/^Your points: 0 of/).waitFor();
-  // What is left is what a released page stored.
+  // Without this key, the storage looks as if an earlier release had written it.
   await page.evaluate(() => localStorage.removeItem("lightcone-unforced"));
   for (let visit = 0; visit < 2; visit++) {
     await page.reload();

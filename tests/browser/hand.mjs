@@ -1,4 +1,4 @@
-/*! Works the hand controls below the picture: does a lesson's timed acts, such as `at 1 s crash S1`, with their buttons. */
+/*! Performs a lesson's timed acts, such as `at 1 s crash S1`, with the manual controls below the picture. */
 
 import { settled } from "./words.mjs";
 
@@ -7,7 +7,7 @@ import { settled } from "./words.mjs";
 const BUTTONS = { timeout: "Time out", crash: "Crash", restart: "Restart", pause: "Freeze", resume: "Resume" };
 
 /**
- * The controls of a page.
+ * Returns helpers that operate the manual controls, by touch if `isFinger` is set.
  * @param {Page} page
  * @param {boolean} isFinger
  */
@@ -26,7 +26,7 @@ export function handControls(page, isFinger) {
     ids: () => panel.locator("option:enabled").evaluateAll((all) => all.map((it) => it.value)),
     async goTo(seconds) {
       const input = page.getByRole("spinbutton", { name: "Time in seconds" });
-      // The focus pauses a run that plays, and the field then shows where it has stopped.
+      // Focusing the field pauses playback, and the field then updates to the current time.
       await input.focus();
       await settled(page);
       await input.fill(String(seconds));
@@ -38,7 +38,7 @@ export function handControls(page, isFinger) {
       await openLinks();
       await press(button("Heal all"));
     },
-    /** Cuts or heals a link, unless it is so already. */
+    /** Cuts or heals a link, unless it is already in that state. */
     async link(from, to, { cuts, oneWay = false }) {
       await choose(from);
       await openLinks();
@@ -57,7 +57,7 @@ export function handControls(page, isFinger) {
 }
 
 /**
- * Does timed acts in their order of time.
+ * Performs timed acts in chronological order.
  * @param {Page} page
  * @param {boolean} isFinger
  * @param {string[]} moves

@@ -1,4 +1,4 @@
-/*! Every screen has the same header, and none of the page's addresses asks for a file that is missing. */
+/*! Tests that every screen has the same header and that no route requests a missing file. */
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -10,7 +10,7 @@ import { button, dialog, eventually, fromCode, fromHeaderMenu, section } from ".
 
 const SECTIONS = ["Play", "Step", "Draw", "Lab", "Course", "Practice", "Code", "Teach"];
 
-/** Each kind of address, what it shows, and the section that is marked. */
+/** One entry per kind of route: its fragment, a selector for its content, and the highlighted header section. */
 const ADDRESSES = [
   ["#home", "main.play-main", "Play"],
   ["#play", "main.play-main", "Play"],
@@ -38,7 +38,7 @@ const ADDRESSES = [
 const go = (page, hash) => page.evaluate((to) => (location.hash = to), hash);
 
 /**
- * The sections that a finger can hit at both ends.
+ * Returns the labels of the header sections that can be tapped at both their left and right edges.
  * @param {Page} page
  */
 const inReach = (page) =>
@@ -103,7 +103,7 @@ pageTest("entries that do not fit in the header move to its menu, including with
   const pages = [[page, SECTIONS.slice(0, 6)], [german, Object.values(LONG)]];
   for (const [tab, first] of pages) {
     const offered = async () => {
-      // A phone's menu repeats the row, to say what each entry is.
+      // On a phone the menu repeats the header's entries to describe them, so remove duplicates.
       const names = [...new Set([...(await inReach(tab)), ...(await tab.locator(".site-header > .menu [role=menuitem]").allTextContents())])];
       return names.slice(0, names.indexOf("Teach") + 1).join().replace("Sandbox,Challenges", "Code");
     };

@@ -1,4 +1,4 @@
-/*! The instruments `history` and `cut` on the page: a drag changes the view, and the question earns the point. */
+/*! Tests the `history` and `cut` instruments. Dragging changes the view; the point is earned by answering the question. */
 
 import { firstUnlessExtended } from "./extended.mjs";
 import { pageTest } from "./harness.mjs";

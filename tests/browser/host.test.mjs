@@ -1,4 +1,4 @@
-/*! Commands from a host page to its frame, through `examples/frame` on a server of its own. */
+/*! Tests commands from a host page to its iframe, using `examples/frame` on a separate server. */
 
 import assert from "node:assert/strict";
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -8,7 +8,7 @@ import { ALL, pageTest } from "./harness.mjs";
 import { MOUNT, serve } from "./serve.mjs";
 import { until } from "./words.mjs";
 
-/** Opens the example from another origin, with the site's address put in as its comment says. */
+/** Opens the example from another origin, after inserting the site's URL as the example's comment instructs. */
 async function example({ page, allow, url, t }) {
   const folder = mkdtempSync(join(tmpdir(), "lightcone-host-"));
   cpSync(new URL("../../examples/frame", import.meta.url), folder, { recursive: true });
@@ -39,7 +39,7 @@ pageTest("the example opens a lesson, steps, and sets a switch", options, async 
   await press("Let an attacker in");
   await frame.locator(".stage-caption", { hasText: "Ann paid twice." }).waitFor();
 
-  // The last two commands arrive before the lesson's text.
+  // The last two commands arrive before the lesson has loaded.
   await send({ open: "#herd" }, { step: 1 }, { step: "summary" });
   await at("herd/summary");
   await send({ open: "timeouts/start/show" });
@@ -96,7 +96,7 @@ pageTest("an invalid command returns an error and changes nothing, and only the 
   }
   await frame.getByRole("heading", { name: "Make Ann pay twice." }).waitFor();
 
-  // Had the sibling's command been taken, the host's would lead on from the summary.
+  // If the sibling frame's command were accepted, the host's command would step back from the summary instead.
   await page.evaluate(() => document.body.append(document.createElement("iframe")));
   await page.frames().at(-1).evaluate(() => parent.frames[0].postMessage({ lightcone: { step: "summary" } }, "*"));
   await send({ step: "-1" });

@@ -1,4 +1,4 @@
-/*! An instrument on the page: its handles by mouse, finger and keys, its text twin, and its export. */
+/*! Tests an instrument's handles (by mouse, touch and keyboard), its text alternative and its export. */
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";

@@ -1,4 +1,4 @@
-/*! Opens the parts of the Lab that are one click away. Each does nothing where its part is open already. */
+/*! Helpers that open panels of the Lab. Each has no effect if its panel is already open. */
 
 import { settled } from "./waiting.mjs";
 
@@ -11,14 +11,14 @@ export async function tools(page) {
 /** Shows a tab beside the stage. */
 export const tab = (page, name) => page.getByRole("tab", { name, exact: true }).click();
 
-/** Unfolds the hazards, and all dials of the assumptions that are off. */
+/** Expands the hazards and the dials of all broken assumptions. */
 export async function unfold(page) {
   await tab(page, "Switches");
   const folded = page.locator(".switches details:not([open]) > summary");
   while ((await folded.count()) > 0) await folded.first().click();
 }
 
-/** Shows the world view or the lanes: "World" or "Lanes". Says whether the stage had shown the other. */
+/** Switches the stage to the view `name`, either "World" or "Lanes". Returns whether the view changed. */
 export async function stage(page, name) {
   const toggle = page.locator(".to-world");
   const differs = (await toggle.innerText()) === name;

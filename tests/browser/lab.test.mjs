@@ -1,4 +1,4 @@
-/*! The Lab as a newcomer finds it: little in sight, the rest one click away, and nothing said that the run denies. */
+/*! Tests the Lab's default layout: few controls are visible, the rest are one click away, and no text contradicts the run. */
 
 import assert from "node:assert/strict";
 import { firstUnlessExtended } from "./extended.mjs";
@@ -6,7 +6,7 @@ import { ALL, pageTest } from "./harness.mjs";
 import { tab, unfold } from "./lab.mjs";
 import { button, eventually, scene, settled, step, switchOf, turn, until } from "./words.mjs";
 
-/** Runs in a page: the controls below the header, apart from those in the picture, each with its name and box. */
+/** Runs in the page. Returns the name and bounds of each visible control below the header, excluding those in the picture. */
 const labControls = () =>
   [...document.querySelectorAll("main :is(button, input, select, a[href], summary)")]
     .filter((it) => it.checkVisibility() && !it.closest(".pane-body, .world-body"))

@@ -1,4 +1,4 @@
-/*! The ladder of challenges: the ways to it, and texts and scores across a reload and a hand-in. */
+/*! Tests the challenge ladder: the links to it, and that programs and scores survive a reload and a hand-in. */
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";

@@ -1,4 +1,6 @@
-/*! Translations beside the site: choosing one, English for what it lacks, and a pseudo-language that finds escaped words. */
+/*! Tests translations hosted with the site: language selection and fallback to English. A pseudo-language detects untranslated
+ * strings.
+ */
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
@@ -15,7 +17,7 @@ import { button, eventually, fromHeaderMenu, settled } from "./words.mjs";
 const built = (place) => readFileSync(join(DIST, place), "utf8");
 
 /**
- * A Cyrillic letter for each Latin one outside braces.
+ * Replaces each Latin letter outside braces with a Cyrillic one.
  * @param {string} text
  */
 const pseudo = (text) => text.replace(/\{[^}]*\}|[a-z]/gi, (it) => (it.length > 1 ? it : String.fromCharCode(it.charCodeAt(0) + 0x3cf)));
@@ -23,7 +25,7 @@ const pseudo = (text) => text.replace(/\{[^}]*\}|[a-z]/gi, (it) => (it.length > 
 const PSEUDO_WORDS = built("languages/en/words.txt").replace(/^([^#\n].*?: )(.*)$/gm, (_, name, text) => name + pseudo(text));
 
 /**
- * A lesson in the pseudo-language, translated as the manual says.
+ * Translates a lesson into the pseudo-language, following the manual's rules for translators.
  * @param {string} lesson
  */
 function pseudoLesson(lesson) {
@@ -38,7 +40,7 @@ function pseudoLesson(lesson) {
 }
 
 /**
- * Serves files as if they lay beside the page.
+ * Serves `files`, which maps paths to contents, as if they were in the site's folder.
  * @param {import("playwright-core").BrowserContext} context
  * @param {Record<string, string>} files
  */
@@ -48,7 +50,7 @@ async function put(context, files) {
   }
 }
 
-/** The problems other than the answers to translated files that do not exist. */
+/** Returns `problems` without the 404 errors for missing translation files. */
 const unexpected = (problems) => problems.filter((it) => !/^status 404: .*\/languages\/|^console error: .* 404/.test(it));
 
 const START = { guided: true, expectProblems: true };
@@ -109,7 +111,7 @@ test("the site's catalogue is the one that lint expects", (t) => {
   assert.equal(status, 0);
 });
 
-/** Runs in a page: notes what is written on canvases. */
+/** Runs in the page. Records every string drawn on a canvas in `globalThis.written`. */
 function watchCanvas() {
   const { fillText } = CanvasRenderingContext2D.prototype;
   globalThis.written = new Set();
@@ -119,7 +121,7 @@ function watchCanvas() {
   };
 }
 
-/** Runs in a page: the texts of its elements and canvases, without code and key caps. */
+/** Runs in the page. Returns the text of all elements and canvases, excluding code and key names. */
 function allTexts() {
   const texts = [document.title, ...globalThis.written];
   for (const element of document.querySelectorAll("body *:not(script, style, pre, pre *, code, code *, kbd, textarea)")) {
@@ -129,10 +131,10 @@ function allTexts() {
   return texts;
 }
 
-/** What is the same in every language: the product's name, Roman numbers, file formats and units. */
+/** Words that are never translated: the product name, Roman numerals, file formats and units. */
 const SAME = new Set(["Lightcone", "II", "III", "IV", "SVG", "CSV", "ms", "ns", "kB", "MB", "ppm", "kg"]);
 
-/** The search's keywords are identifiers. */
+/** The example search query, which is not translated because its keywords are identifiers. */
 const SEARCH_EXAMPLE = "kind:receive node:G2 label:ack";
 
 pageTest("no untranslated English appears on the main screens", { ...START, before: watchCanvas }, async ({ context, another, problems }) => {
@@ -197,12 +199,12 @@ pageTest("no untranslated English appears on the main screens", { ...START, befo
 /** @param {string} catalogue */
 const lines = (catalogue) => [...catalogue.matchAll(/^([^#\n].*?): (.*)$/gm)].map(([, name, text]) => ({ name, text }));
 
-/** A lesson for each kind of step. */
+/** Lessons that together cover every kind of step. */
 const KINDS = ["thruster", "fallacies", "crossed-letters", "ghost", "raft", "clock-sync", "gossip"];
 
 for (const lesson of process.env.LIGHTCONE_LESSONS?.split(",") ?? (ALL ? KINDS : KINDS.slice(0, 1))) {
   pageTest(`\`words ${lesson}\` lists every string that the page shows in that lesson`, { ...START, before: watchCanvas }, async ({ context, another }) => {
-    // Each text carries its number as a character without width.
+    // Tag each string with a zero-width character that encodes its index.
     const [all, first] = [lines(built("languages/en/words.txt")), 0xe1000];
     await put(context, { "languages/qps/words.txt": all.map(({ name, text }, nth) => `${name}: ${text}${String.fromCodePoint(first + nth)}`).join("\n") });
     const [page, shown] = [await another({ query: "?lang=qps", hash: `#${lesson}` }), new Map()];
@@ -210,20 +212,20 @@ for (const lesson of process.env.LIGHTCONE_LESSONS?.split(",") ?? (ALL ? KINDS :
       await settled(page);
       for (const letter of (await page.evaluate(visibleTexts)).join("")) {
         const line = all[letter.codePointAt(0) - first];
-        // The test's second tab draws a notice.
+        // Ignore notices, since opening the test's second tab triggers one.
         if (line && !line.name.startsWith("notices.")) shown.set(line.text, line.name);
       }
     };
     for (const [nth, step] of steps(join(import.meta.dirname, "../.."), lesson).entries()) {
       await page.evaluate((to) => (location.hash = to), `#${lesson}/${step.id}`);
       await page.locator(`.steps button:nth-child(${nth + 1})[aria-current=step]`).waitFor({ state: "attached" });
-      // The page draws its opening scene until the lesson has come.
+      // Discard the text of the initial scene, which is drawn until the lesson has loaded.
       if (nth === 0) await page.evaluate(() => globalThis.written.clear());
       await look();
       if (step.mend) await editWrongly(page, look);
       const hint = page.locator(".hints:not([hidden]) button");
       if (!step.isGoal) await play(page, MOUSE, step);
-      // The last of them shows the solution.
+      // Click through the hints. The last click shows the solution.
       else for (let left = 6; left > 0 && (await hint.count()); left--) await hint.last().click().then(look);
       await look();
     }
@@ -242,7 +244,7 @@ for (const lesson of process.env.LIGHTCONE_LESSONS?.split(",") ?? (ALL ? KINDS :
 }
 
 /**
- * Searches a step's program and makes a mistake in it, with a look at each result.
+ * Opens the editor's search panel and then types invalid code, calling `look` after each action.
  *
  * @param {import("playwright-core").Page} page
  * @param {() => Promise<void>} look
@@ -256,7 +258,7 @@ async function editWrongly(page, look) {
   await look();
 }
 
-/** Runs in a page: what its canvases and its visible elements say. */
+/** Runs in the page. Returns the text of the canvases and visible elements. */
 function visibleTexts() {
   const elements = [...document.querySelectorAll("body *")].filter((it) => (it.closest("select, svg") ?? it).checkVisibility());
   const own = (it) => [...it.childNodes].filter((node) => node.nodeType === Node.TEXT_NODE).map((node) => node.data);

@@ -1,4 +1,4 @@
-/*! What helps a learner through a lesson: hints, the glossary, the card at the end, recaps, and addresses by id. */
+/*! Tests the learning aids: hints, the glossary, the summary card, recaps, and URLs that name a step by id. */
 
 import assert from "node:assert/strict";
 import { pageTest } from "./harness.mjs";

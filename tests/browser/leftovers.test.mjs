@@ -1,4 +1,4 @@
-/*! No screen shows anything of the screen before. Here is what only the page keeps; `tests/system/lessons/leftovers.rs` has the model. */
+/*! Tests that no UI state leaks from one screen into the next. `tests/system/lessons/leftovers.rs` covers the model's state. */
 
 import assert from "node:assert/strict";
 import { code } from "./editor.mjs";
@@ -16,7 +16,7 @@ function lists(page, ...names) {
   return eventually.deepEqual(async () => [...new Set((await rows()).map((row) => row.split(" · ")[0]))].sort(), names);
 }
 
-/** Whether the editor shows its marked lines. @param {Page} page */
+/** Returns whether the editor's last marked line is scrolled into view. @param {Page} page */
 const showsMark = (page) =>
   code(page).box.evaluate((box) => {
     const [mark, frame] = [[...box.querySelectorAll(".marked")].at(-1), box.closest(".cm-scroller")].map((it) => it?.getBoundingClientRect());
@@ -45,7 +45,7 @@ pageTest("the sandbox, a lesson step and the cluster show no state from the prev
   await button(page, "Start over").click();
   await eventually.doesNotMatch(() => code(page).text(), /mine/);
   await eventually.ok(() => showsMark(page));
-  // Since the reload, no text of the sandbox has run.
+  // The sandbox has not run any program since the reload.
   await go(page, "#sandbox");
   await verdict.getByText("is never closed").waitFor();
   await lists(page);

@@ -1,4 +1,4 @@
-/*! "Make a course": the draft, its link, and its downloads as learners and a grader get them. */
+/*! Tests "Make a course": the draft, its link, and its downloads as learners and graders use them. */
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -24,11 +24,11 @@ const tiles = (page) => page.locator("main a.tile").evaluateAll((all) => all.map
 const format = (page, name) => page.getByRole("button", { name: new RegExp(`^${name}`) });
 const title = (page) => page.getByLabel("The course’s title");
 
-/** Adds files, given as texts by their names. */
+/** Uploads `files`, which maps file names to contents. */
 const add = (page, files) =>
   page.getByLabel(/^Add your own lessons/).setInputFiles(Object.entries(files).map(([name, text]) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) })));
 
-/** Makes a download, and returns its path. */
+/** Downloads the course in the format `name` and returns the file's path. */
 async function download(page, name) {
   const [file] = await Promise.all([page.waitForEvent("download", { timeout: LONG }), format(page, name).click()]);
   const path = join(folder, file.suggestedFilename());
@@ -36,7 +36,7 @@ async function download(page, name) {
   return path;
 }
 
-/** Adds two lessons and a list that names one of them. Both have a warning, whose report is closed. */
+/** Uploads two lessons and a course list that names one of them, then closes the report of the lessons' warnings. */
 async function addCourse(page) {
   await add(page, { "Übung <1>.md": OWN, "exam.md": OWN.replace("Ours", "Secret"), "course (1).txt": `title: ${TITLE}\r\n[A & B]\r\nÜbung 1.md` });
   await button(dialog(page, "Lesson check"), "Close").last().click();

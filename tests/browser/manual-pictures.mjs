@@ -1,4 +1,6 @@
-/*! `cargo xtask manual-pictures`: takes `docs/pictures/NAME.webp`, with which the page `docs/reference/NAME.md` opens. */
+/*! Implements `cargo xtask manual-pictures`, which captures `docs/pictures/NAME.webp`, the screenshot at the top of
+ * `docs/reference/NAME.md`.
+ */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -11,10 +13,10 @@ import { button, skipBeats, started } from "./words.mjs";
 
 const inRepository = (/** @type {string} */ path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 
-/** `www/style/guide.css` reserves room in this ratio. */
+/** The screenshot size. `www/style/guide.css` reserves space with this aspect ratio. */
 const VIEWPORT = { width: 1280, height: 800 };
 
-/** The beginning of a translation. */
+/** A partial translation for the `languages` screenshot. */
 const GERMAN = `top.play: Spielen
 top.draw: Zeichnen
 top.course: Kurs
@@ -25,7 +27,7 @@ term.fallacies: Die acht Irrtümer
 term.thruster: Wiederholung und Idempotenz
 `;
 
-/** Each picture's address, and what is done there. @type {Record<string, [string, ((page: Page) => Promise<unknown>)?]>} */
+/** Each screenshot's URL and optional setup function. @type {Record<string, [string, ((page: Page) => Promise<unknown>)?]>} */
 const PICTURES = {
   play: ["?embed#play", async (page) => {
     for (const name of ["The network is reliable", "Retry"]) await page.getByRole("switch", { name }).click();
@@ -90,7 +92,7 @@ try {
     await page.mouse.move(0, 0);
     await page.waitForLoadState("networkidle");
     await page.waitForTimeout(1_500);
-    // Playwright's own screenshots have no WebP.
+    // Playwright's screenshot API does not support WebP.
     const session = await page.context().newCDPSession(page);
     const { data } = await session.send("Page.captureScreenshot", { format: "webp", quality: 70 });
     writeFileSync(inRepository(`docs/pictures/${name}.webp`), data, "base64");

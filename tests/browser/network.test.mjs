@@ -1,4 +1,4 @@
-/*! The page without a network, with a request that fails once, from a stale cache, and where data is to be saved. */
+/*! Tests the page offline, after a failed request, with a stale cache, and in data-saver mode. */
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -9,7 +9,10 @@ import { button, eventually, started } from "./words.mjs";
 
 const VISITOR = { ...BLANK, guided: true, expectProblems: true };
 
-/** An address of each screen, and what it shows once it works. `#paxos` needs the interpreter, and `#crossed-letters` the log reader. */
+/**
+ * Each screen's URL fragment, and a selector that matches once it has loaded. `#paxos` needs the interpreter, and
+ * `#crossed-letters` needs the log reader.
+ */
 const SCREENS = [
   ["#step", ".game-target"],
   ["#draw", ".sketch .event"],
@@ -26,7 +29,7 @@ const SCREENS = [
   ["#play", "main .play-world"],
 ];
 
-/** Runs in a page: `elapse()` ends the delays of 2 s and 10 s after which the page loads ahead. */
+/** Runs in the page. Suspends the 2 s and 10 s prefetch timers until `elapse()` is called. */
 function holdDelays() {
   const [set, held] = [setTimeout, []];
   globalThis.setTimeout = (then, delay, ...rest) => ([2000, 10_000].includes(delay) ? -held.push(then) : set(then, delay, ...rest));
@@ -36,7 +39,7 @@ function holdDelays() {
   };
 }
 
-/** The addresses that have been loaded. @param {import("playwright-core").Page} page */
+/** Returns the URLs of all loaded resources, separated by spaces. @param {import("playwright-core").Page} page */
 const loaded = (page) => page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name).join(" "));
 
 pageTest("once the front page has finished loading, every screen opens with the server gone", { ...VISITOR, before: holdDelays }, async ({ page, context, allow, problems, t }) => {
@@ -46,7 +49,7 @@ pageTest("once the front page has finished loading, every screen opens with the 
   await page.goto(server.origin + MOUNT);
   await started(page);
   await page.evaluate(() => globalThis.elapse());
-  // The last file of `src/web/shell/prefetch.rs`.
+  // This is the last file that `src/web/shell/prefetch.rs` fetches.
   await eventually.match(() => loaded(page), /guides\/index\.md/);
   await page.waitForFunction(() => customElements.get("code-editor") && customElements.get("course-maker"));
   assert.deepEqual(problems, []);
@@ -60,7 +63,7 @@ pageTest("once the front page has finished loading, every screen opens with the 
     await page.locator(shown).first().waitFor();
     assert.doesNotMatch(await page.locator("body").innerText(), /not (be )?load/, hash);
   }
-  // The page looks for a teacher's lesson with a screen's name, and packing needs the server.
+  // Some failures are expected: the page checks for a custom lesson named like a screen, and packing needs the server.
   assert.deepEqual(failed.filter((file) => file !== "pack.json" && !/^lessons\/(step|practice|challenges|lab|play)\.md/.test(file)), []);
 });
 

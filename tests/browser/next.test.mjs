@@ -1,4 +1,4 @@
-/*! The wiring of the next thing. `tests/system/next.rs` follows the whole path. */
+/*! Tests the UI that leads to the next activity on the learning path. `tests/system/next.rs` follows the whole path. */
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -47,13 +47,13 @@ pageTest("the learning path leads from a summary through a puzzle, and a later v
 
 const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 const go = (page, hash) => page.evaluate((hash) => (location.hash = hash), hash);
-/** The filled buttons, apart from that which plays the picture. */
+/** Locates the visible primary buttons, excluding the stage's play button. */
 const filled = (page) => page.locator(".primary:visible:not(.guided-stage *)");
 
 /** The puzzles of *Going further*, which the test marks as won to save time. */
 const WON = ["deposit", "cache", "vote", "commit"];
 
-/** The path after the dares, as pairs of a kind and an id. Each part is followed by the page on which it ends. */
+/** Returns the learning path after the dares as `[kind, id]` pairs. Each part is followed by its closing page. */
 function path() {
   const lines = read("src/app/next.txt").split("\n").filter((line) => /^(part|puzzle|problem|lesson|lab)\b/.test(line) && !WON.some((id) => line === `puzzle ${id}`));
   const [[, first], ...things] = lines.map((line) => line.split(" "));
@@ -78,7 +78,7 @@ pageTest("a single primary button leads along the whole learning path, and the e
     const hash = { lesson: `#${id}/`, puzzle: `#step/${id}`, problem: `#practice/${id}/`, course: `#course/${id}`, lab: "#home/debris" }[kind];
     await eventually.ok(() => new URL(page.url()).hash.startsWith(hash), `the button leads to ${hash}`);
     if (id === ENDING) {
-      // The first question gets a wrong answer.
+      // Answer the first question incorrectly and the rest correctly.
       for (const [nth, step] of read(`www/lessons/${id}.md`).split(/^## /m).slice(1).entries()) {
         await page.waitForURL(new RegExp(`/${/\{#([\w-]+)\}/.exec(step)[1]}$`));
         const answers = step.replace(/^```[^]*?^```$/gm, "").match(/^- .*/gm);
@@ -113,7 +113,7 @@ pageTest("a single primary button leads along the whole learning path, and the e
       await press(id);
     } else {
       if (kind === "puzzle") await winByHints(page);
-      // A puzzle's filled button leads to its next round first, and that of a problem checks the answer.
+      // Use "Up next", because the primary button starts a puzzle's next round or checks a problem's answer.
       await upNext.click();
     }
   }

@@ -1,4 +1,4 @@
-/*! A teacher's own lessons: dropped on the page, or beside the site with a list. */
+/*! Tests custom lessons, either dropped on the page or hosted with the site and a course list. */
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
@@ -26,7 +26,7 @@ function drop(page, name, content) {
   );
 }
 
-/** Puts files beside the site, and starts the page anew at an address. */
+/** Serves `files` as part of the site and reloads the page at `hash`. */
 async function host({ page, context }, files, hash) {
   for (const [name, body] of Object.entries(files)) {
     await context.route((url) => decodeURIComponent(url.pathname).endsWith(`/${name}`), (route) => route.fulfill({ body }));
@@ -74,7 +74,7 @@ pageTest("a dropped file gets the same lint report as in the CLI, and its HTML i
   await page.getByText(`${markup} one burn`).waitFor();
   await eventually.equal(() => page.locator("img").count(), 0);
 
-  // A file that cannot be read leaves the lesson as it was, and a mended one replaces it.
+  // A file that cannot be parsed leaves the lesson unchanged, and a corrected file replaces it.
   await drop(page, "wrong.md", RETRIES.replace("until: decide", "till: decide"));
   await report.getByText("It was not opened").waitFor();
   await page.keyboard.press("Escape");

@@ -1,6 +1,6 @@
-/*! The dares and puzzles of the path keep what matters in sight, in a laptop's window and in a phone's.
+/*! Tests that the dares and puzzles on the learning path keep their essential elements visible on a laptop and a phone.
  *
- * Buttons are pressed from inside the page, so that the test never scrolls. `all-lessons.test.mjs` has the lessons.
+ * Clicks are dispatched inside the page, so that the test never scrolls. `all-lessons.test.mjs` covers the lessons.
  */
 
 import assert from "node:assert/strict";
@@ -14,13 +14,13 @@ import { settled } from "./waiting.mjs";
 const PATH = readFileSync(new URL("../../src/app/next.txt", import.meta.url), "utf8");
 const PUZZLES = [...PATH.matchAll(/^puzzle (\S+)$/gm)].map(([, id]) => id);
 
-/** Presses the first button of a selector, once there is one. @param {Page} page @param {string} selector */
+/** Waits for a button that matches `selector`, and clicks the first match. @param {Page} page @param {string} selector */
 async function press(page, selector) {
   await page.locator(selector).first().dispatchEvent("click");
   await settled(page);
 }
 
-/** Steps the shop by its key until its sentence matches. @param {Page} page @param {RegExp} sentence */
+/** Steps the shop simulation by keyboard until its caption matches `sentence`. @param {Page} page @param {RegExp} sentence */
 async function stepUntil(page, sentence) {
   for (let nth = 0; !sentence.test(await page.locator(".play-caption [role=status]").innerText()); nth++) {
     assert.ok(nth < 100, `the shop never says ${sentence}`);
@@ -29,7 +29,7 @@ async function stepUntil(page, sentence) {
   }
 }
 
-/** Meets the first two dares. @param {Page} page @returns {Promise<string[]>} */
+/** Completes the first two dares and returns the layout problems found. @param {Page} page @returns {Promise<string[]>} */
 async function playDares(page) {
   /** @type {string[]} */
   const missed = [];
@@ -45,7 +45,7 @@ async function playDares(page) {
     });
     await page.getByRole("button", { name: "Play", exact: true }).dispatchEvent("click");
     await page.locator(".play-dare.is-met").waitFor({ state: "attached" });
-    // A dare that opens its order has paused the shop.
+    // There may be no Pause button: a dare that opens an order has already paused the shop.
     await page.getByRole("button", { name: "Pause", exact: true }).evaluateAll((all) => all.forEach((/** @type {HTMLElement} */ pause) => pause.click()));
     await settled(page);
     await look(`${dare}, met`, ".play-dare.is-met > .primary");
@@ -69,7 +69,12 @@ async function playDares(page) {
   return missed;
 }
 
-/** Wins a puzzle by its hints, and goes on to its next round. @param {Page} page @param {string} id @returns {Promise<string[]>} */
+/**
+ * Wins a puzzle by following its hints, opens its next round, and returns the layout problems found.
+ * @param {Page} page
+ * @param {string} id
+ * @returns {Promise<string[]>}
+ */
 async function playPuzzle(page, id) {
   /** @type {string[]} */
   const missed = [];
@@ -77,7 +82,7 @@ async function playPuzzle(page, id) {
     const board = [".game-head h1", ".game-caption", ".game-front", ".game-bar"];
     missed.push(...(await outOfSight(page, [...board, ...needed], [".game-target", ".game-sheet .harm"])).map((what) => `${id}, ${when}: ${what}`));
   };
-  // The puzzle before stays until this one has loaded.
+  // Mark the previous puzzle, which stays on screen until the new one has loaded.
   await page.evaluate((id) => {
     document.querySelector(".game")?.setAttribute("data-left", "");
     location.hash = `#step/${id}`;
@@ -85,7 +90,7 @@ async function playPuzzle(page, id) {
   await page.locator(".game:not([data-left]) .game-front .node-card").first().waitFor();
   await settled(page);
   await look("opened", ".game-text > .game-prose");
-  // It ends the healthy run.
+  // Skip the introductory fault-free run.
   if (await page.locator(".game-undo[hidden]").count()) await press(page, ".game-bar .primary:visible");
   // A laptop has room for all rules.
   const isLaptop = page.viewportSize().width > 900;

@@ -1,4 +1,4 @@
-/*! Frames as learning platforms make them: with a `sandbox` attribute, or without a script of the teacher's. */
+/*! Tests iframes as learning platforms create them: with a `sandbox` attribute, or without a teacher's script on the host page. */
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -13,7 +13,7 @@ const [DOCUMENTED] = /sandbox="[^"]+"/.exec(readFileSync(new URL("../../docs/ref
 const HOST = { ...BLANK, guided: true };
 
 /**
- * Frames an address in a page of another site, which keeps all messages in `told`.
+ * Embeds `address` in a cross-site host page and returns the frame. The host records all messages in `told`.
  *
  * @param {{ page: import("playwright-core").Page, url: string, allow: (origin: string) => void }} open
  * @param {string} address

@@ -1,4 +1,4 @@
-/*! What differs on other machines: keyboards, forced colours, scrolling by focus, and limits of a canvas. */
+/*! Tests platform differences: keyboard layouts, forced colours, scrolling on focus, and canvas size limits. */
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -8,7 +8,7 @@ import { button, eventually, scene, settled, status, step } from "./words.mjs";
 
 const DRAW = { guided: true, hash: "#draw", waitFor: ".sketch .lane" };
 
-/** Sends a key as a layout or an input method reports it, and says whether the page took it. */
+/** Dispatches a `keydown` event as a keyboard layout or input method would. Returns whether the page handled it. */
 const send = (locator, key) =>
   locator.evaluate((it, key) => !it.dispatchEvent(new KeyboardEvent("keydown", { ...key, bubbles: true, cancelable: true })), key);
 

@@ -1,11 +1,11 @@
-/*! Measures the playground: frames a second, the cost of a frame after one minute and after thirty, and the wait after a flip.
+/*! Benchmarks the playground: frame rate, frame time after 1 and 30 minutes, and the latency of toggling a switch.
  *
  *     node play-bench.mjs FOLDER
  */
 
 import { MOUNT, launch, serve } from "./serve.mjs";
 
-/** Runs in the page: takes over its animation frames, so that they can be timed, or run on a clock that jumps ahead. */
+/** Runs in the page. Intercepts animation frames, so that they can be timed or run on a fast-forwarded clock. */
 function instrument() {
   const [request, now] = [requestAnimationFrame, performance.now.bind(performance)];
   let [skipped, due] = [0, []];
@@ -30,7 +30,7 @@ function instrument() {
       }
       return { rate: (1000 * costs.length) / millis, cost: median(costs), worst: Math.max(...costs) };
     },
-    // At 4× a frame of 100 ms stands for 400 ms.
+    // At 4× speed, a 100 ms frame advances playback by 400 ms.
     async skip(minutes) {
       for (let frames = 0; frames < minutes * 150; frames += 1) {
         skipped += 100;
@@ -73,7 +73,7 @@ try {
   await report("all 16 flipped, after 1 minute", 1);
   await report("after 30 minutes", 29);
   console.log(`slowest of 16 flips: ${(await call("flipAll")).toFixed(0)} ms`);
-  // The replay without the last flip is made when the next order ends.
+  // The comparison run without the last toggle is computed when the next order ends.
   await report("after those flips", 0);
 } finally {
   await Promise.all([browser.close(), site.close()]);

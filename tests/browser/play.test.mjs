@@ -1,4 +1,4 @@
-/*! The playground in the page: pointer, touch and keys, its addresses, and when it plays. Its logic is tested natively. */
+/*! Tests the playground's mouse, touch and keyboard input, its URLs, and when it plays. Its logic is tested natively. */
 
 import assert from "node:assert/strict";
 import { pageTest } from "./harness.mjs";
@@ -16,7 +16,10 @@ async function fromMenu(page, name) {
   await page.getByRole("menuitem", { name }).click();
 }
 
-/** The visible switches and playback controls that are not wholly in the window, and whether the page scrolls to more than the ways below the fold. */
+/**
+ * Returns the labels of the switches and playback controls that extend outside the viewport, and whether the page overflows by
+ * more than the links below the fold.
+ */
 const overflow = (page) =>
   page.evaluate(() => {
     const outside = [...document.querySelectorAll("[role=switch], .play-bar > *")].filter((control) => {

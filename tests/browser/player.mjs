@@ -1,4 +1,4 @@
-/*! Plays a lesson's step as a learner does, by mouse or finger. A goal is solved as its `solved by` line or its `mend` block says. */
+/*! Plays a lesson step as a learner would, by mouse or touch. Goals are solved from their `solved by` line or `mend` block. */
 
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -18,7 +18,7 @@ export const MOUSE = {
 
 export const FINGER = {
   tap: (page, { x, y }) => page.touchscreen.tap(x, y),
-  // Playwright's touchscreen only taps.
+  // Playwright's touchscreen API only supports taps, so drags use the DevTools protocol.
   async drag(page, from, to) {
     const session = await page.context().newCDPSession(page);
     const touch = (type, ...touchPoints) => session.send("Input.dispatchTouchEvent", { type, touchPoints });
@@ -29,7 +29,7 @@ export const FINGER = {
   },
 };
 
-/** The middle of an element, once the page has settled. On a phone it is first scrolled into sight, with its stage. */
+/** Returns an element's centre once the page has settled. On a phone, first scrolls the element and its stage into view. */
 export async function middle(locator) {
   await settled(locator.page());
   await locator.evaluate((it) => {
@@ -39,10 +39,10 @@ export async function middle(locator) {
   return { x: x + width / 2, y: y + height / 2 };
 }
 
-/** The steps of a lesson of the repository at `root`. The golden file names the messages that solve a goal. */
+/** Parses the steps of a lesson in the repository at `root`. The messages that solve a goal come from the golden file. */
 export function steps(root, lesson) {
   const read = (file) => readFileSync(join(root, file), "utf8");
-  // A lesson that is being written has none yet.
+  // A lesson that is still being written has no golden file yet.
   const goldenFile = `tests/golden/lessons/${lesson}.txt`;
   const golden = existsSync(join(root, goldenFile)) ? read(goldenFile).split(/^#/m) : [];
   const work = read("tests/golden/whole-course.hand-in.txt").split(`\nlesson ${lesson}\n`)[1];
@@ -74,7 +74,10 @@ export function steps(root, lesson) {
   });
 }
 
-/** Whether the goal is solved within some frames. A run advances by frames, which come later on a busy machine. */
+/**
+ * Returns whether the goal is solved within `frames` animation frames. The limit is in frames because runs advance per frame,
+ * and frames are slower on a busy machine.
+ */
 export const isSolved = (page, frames = 20) =>
   page.evaluate(async (frames) => {
     const isDone = () => document.querySelector(".hints[hidden]") !== null;
@@ -82,13 +85,13 @@ export const isSolved = (page, frames = 20) =>
     return isDone();
   }, frames);
 
-/** A dial's value as a number: `1.5 s`, `−4 ms`, `7 %`, `1,000`. */
+/** Parses a dial's displayed value, such as `1.5 s`, `−4 ms`, `7 %` or `1,000`, into a number. */
 export function quantity(text) {
   const [, number, unit] = /(-?[\d.]+)\s*(ns|µs|ms|s|min|ppm|%)?/.exec(text.replace("−", "-").replaceAll(",", "")) ?? [0, 0];
   return Number(number) * ({ ns: 1e-9, µs: 1e-6, ms: 1e-3, min: 60, ppm: 1e-6, "%": 1e-2 }[unit] ?? 1);
 }
 
-/** Moves a slider to the first position at which it shows the value or more, by halving its range. */
+/** Moves a slider by binary search to the first position that shows at least `value`. */
 async function slide(control, value) {
   const input = control.locator("input");
   let [low, high] = await input.evaluate((it) => [Number(it.min), Number(it.max)]);
@@ -103,7 +106,7 @@ async function slide(control, value) {
   await input.fill(String(low));
 }
 
-/** The name of a fault's switch. @param {string} id */
+/** Returns the label of a fault's switch. @param {string} id */
 const assumption = (id) => new RegExp(`^fault\\.${id}: (.*)$`, "m").exec(readFileSync(new URL("../../src/faults/words.txt", import.meta.url), "utf8"))[1];
 
 export async function set(page, hand, { controls, flips, dragged }, [name, value]) {
@@ -117,12 +120,12 @@ export async function set(page, hand, { controls, flips, dragged }, [name, value
   return hand === FINGER ? toggle.tap() : toggle.click();
 }
 
-/** Drags a grip on in time, stretch by stretch, until the goal is solved or the grip goes no further. */
+/** Drags a handle forward in time, in short moves, until the goal is solved or the handle stops moving. */
 async function dragOn(page, hand, grip, given) {
   const axis = given ?? ((await page.locator(".pic.is-downwards").count()) ? "y" : "x");
   for (let reached = -Infinity, stalls = 0; !(await isSolved(page, 5)) && (await grip.count()); ) {
     const from = await middle(grip);
-    // The last drag may have caught a grip that lay on this one. A longer stretch passes it.
+    // The previous drag may have caught an overlapping handle. A longer drag gets past it.
     stalls = from[axis] < reached + 2 ? stalls + 1 : 0;
     if (stalls > 1) return;
     reached = from[axis];
@@ -131,7 +134,7 @@ async function dragOn(page, hand, grip, given) {
 }
 
 /**
- * Types a diff into the editor: selects the old lines of each place, and enters the new ones.
+ * Applies a diff in the editor by selecting the old lines of each hunk and entering the new ones.
  *
  * @param {import("playwright-core").Page} page
  * @param {string} diff
@@ -148,7 +151,7 @@ export async function mend(page, diff) {
     const typed = hunk.filter((it) => !it.startsWith("-")).map((it) => it.replace(/^\+ ?/, "")).join("\n");
     await (typed ? editor.paste(typed) : page.keyboard.press("Backspace"));
   }
-  // The text runs a moment after the last key.
+  // The program runs shortly after the last keystroke.
   await page.locator(".hints[hidden]").waitFor({ state: "attached" });
 }
 
@@ -171,21 +174,25 @@ async function solve(page, hand, step) {
   }
 }
 
-/** Types a problem's stamps, and has them marked. @param {import("playwright-core").Page} page @param {string[]} stamps */
+/**
+ * Types a problem's timestamps and submits them for checking.
+ * @param {import("playwright-core").Page} page
+ * @param {string[]} stamps
+ */
 export async function stamp(page, stamps) {
   for (const [nth, entry] of stamps.entries()) await page.locator(".problem-fields input").nth(nth).press(entry);
   await page.locator(".problem-actions .primary").click();
   await page.locator(".reached").waitFor();
 }
 
-/** The tool of each kind of move that needs one. */
+/** The label of the tool button for each kind of move that needs one, keyed by the move's first letter. */
 const TOOLS = { l: /^Lose/, c: /^Copy/, r: /^Restart/ };
 
-/** Wins a puzzle by these moves. @param {import("playwright-core").Page} page @param {string[]} moves */
+/** Wins a puzzle by playing `moves`. @param {import("playwright-core").Page} page @param {string[]} moves */
 export async function win(page, moves) {
   await page.locator(".game-front .node-card").first().waitFor();
   await settled(page);
-  // It ends the healthy run.
+  // Skip the introductory fault-free run.
   if (await page.locator(".game-undo[hidden]").count()) await page.locator(".game-bar .primary:visible").click();
   for (const move of moves) {
     if (move[0] in TOOLS) await page.locator(".game-bar").getByRole("button", { name: TOOLS[move[0]] }).click();
@@ -194,7 +201,7 @@ export async function win(page, moves) {
   await page.locator(".next:visible").waitFor();
 }
 
-/** Does what a step asks for. It gives a question's last answer, and runs the right one if that has a run of its own. */
+/** Completes a step. For a question, chooses the last answer, and then plays the correct answer's run if it has a separate one. */
 export async function play(page, hand, step) {
   const answers = page.locator(".answer");
   const picks = page.locator(".pick:not(.drag)");

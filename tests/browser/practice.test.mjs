@@ -1,4 +1,4 @@
-/*! The screen Practice: typing into the picture, taps and drags, and its addresses. The keys come from the command line. */
+/*! Tests the Practice screen: typing in the diagram, taps, drags and URLs. The correct answers come from the CLI. */
 
 import { execFileSync } from "node:child_process";
 import { CLI, pageTest } from "./harness.mjs";
@@ -20,7 +20,12 @@ async function check(page, caption) {
   await eventually.match(() => page.locator(".problem-caption").textContent(), caption);
 }
 
-/** The middle of the event or lane's head of this name. @param {Page} page @param {string} name @returns {Promise<[number, number]>} */
+/**
+ * Returns the centre of the event label or lane label `name`.
+ * @param {Page} page
+ * @param {string} name
+ * @returns {Promise<[number, number]>}
+ */
 async function middle(page, name) {
   await page.locator("#boot").waitFor({ state: "detached" });
   await settled(page);

@@ -1,4 +1,4 @@
-/*! The release's pages below `learn/`, their tags and pictures, and the link to them in Share. */
+/*! Tests the release build's static pages under `learn/`, their meta tags and images, and the link to them in Share. */
 
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
@@ -21,10 +21,10 @@ const text = (name) => readFileSync(join(DIST, name), "utf8");
 /** @param {string} html @param {string} name */
 const tag = (html, name) => new RegExp(`<meta (?:name|property)="${name}" content="([^"]*)">`).exec(html)?.[1];
 
-/** The letters and digits of HTML or Markdown. @param {string} text */
+/** Strips HTML or Markdown down to the letters and digits of its text. @param {string} text */
 const letters = (text) => text.replace(/<[^>]*>|&\w+;|\]\([^)]*\)|[^\p{L}\p{N}]/gu, "");
 
-/** The ids in the list of the lessons' pages, sorted. @param {string} html */
+/** Returns the sorted ids of the pages linked from the `learn/` index. @param {string} html */
 const listed = (html) => [...html.matchAll(/<a href="([\w-]+)\/">/g)].map(([, id]) => id).sort();
 
 test("the front page's HTML and each lesson page link to the learn/ index", () => {

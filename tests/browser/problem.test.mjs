@@ -1,4 +1,4 @@
-/*! Problems and puzzles for teachers: as steps of lessons, for each learner, on sheets, and made from a figure. */
+/*! Tests the problems and puzzles that teachers assign: as lesson steps, personalised, printed, or created from a figure. */
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -63,7 +63,7 @@ pageTest("a personalised problem asks for a name, saves a partial answer, shows 
   await eventually.equal(() => field.inputValue(), "");
   await page.locator(".back").click();
   await eventually.equal(() => field.inputValue(), "9");
-  // As in a new tab.
+  // Clear the session storage to simulate a new tab.
   await page.evaluate(() => sessionStorage.clear());
   await page.reload();
   await eventually.equal(() => field.inputValue(), "9");
@@ -92,7 +92,7 @@ pageTest("a personalised problem asks for a name, saves a partial answer, shows 
   await page.getByRole("main").getByText("Your points: 0 of 6").waitFor();
 });
 
-/** Runs in a page: how many arrows pass under a stamp's box. @param {Element[]} figures */
+/** Runs in the page. Counts the arrows that pass under a timestamp's box. @param {Element[]} figures */
 function hiddenArrows(figures) {
   const isHidden = (/** @type {SVGGeometryElement} */ line) => {
     const boxes = [...line.ownerSVGElement.querySelectorAll(".stamp rect")].map((box) => /** @type {SVGGraphicsElement} */ (box).getBBox());
@@ -170,10 +170,10 @@ pageTest("a puzzle saves an unfinished game and warns before a hint, and can be 
   await page.getByText("You found it.").waitFor();
   await page.locator(".next.primary").waitFor();
 
-  // The hint is remembered, like the move before it.
+  // Both the use of a hint and the move played must survive a reload.
   await page.locator(".steps button").nth(2).click();
   await page.getByRole("heading", { name: /pay twice/ }).waitFor();
-  // It ends the healthy run.
+  // Skip the introductory fault-free run.
   await page.locator(".game-bar .primary").click();
   await button(page, "Hint").click();
   await button(page, "Show the hint").click();
@@ -197,7 +197,7 @@ pageTest("a puzzle saves an unfinished game and warns before a hint, and can be 
   await sheet.locator("form input").first().fill("Ada");
   const { text } = await saved(sheet.locator("form button"));
   assert.match(text, /oven\+ run moves=d0\.1\.1-d0\.1\.0\n- chat\n- twice\+ shown\n/);
-  // A program that this page has not run yet.
+  // Forge a win for a puzzle whose program this page has not run yet.
   const forged = text.replace("- door", "- door+ run moves=");
   await sheet.getByLabel(/^Choose hand-ins/).setInputFiles({ name: "ada.hand-in.txt", mimeType: "text/plain", buffer: Buffer.from(forged) });
   await eventually.match(() => sheet.textContent(), /oven: passed.*twice: the solution was shown.*door: the run does not reach the goal/);
@@ -223,7 +223,7 @@ pageTest("individual puzzles are assigned, played round by round, handed in and 
   for (const name of ["leave", "highest", "Let the network try"]) await button(page, name).click();
   await page.getByText("No run breaks it.").waitFor();
 
-  // Hints in its first two rounds leave the point of the third.
+  // Using hints in the first two rounds does not forfeit the third round's point.
   await restore(page, "lightcone-hand-in 1\nname Ada\nlesson puzzle-deposit-write\n- break+ shown\n- patch+ shown\n- >write\nend\n");
   await page.keyboard.press("Escape");
   await page.evaluate(() => (location.hash = "#puzzle-deposit-write/write"));
@@ -254,7 +254,7 @@ pageTest("on a phone Next is visible after a win, and a double tap does not chan
   }
   await next.tap();
   for (const name of ["leave", "highest"]) await button(page, name).tap();
-  // Both clicks have one place, as when the slot has moved under the finger.
+  // Both clicks have the same coordinates, as when a slot moves under the finger during a double tap.
   await button(page, "Let the network try").evaluate(async (first) => {
     const [one, two] = [1, 2].map(() => new MouseEvent("click", { bubbles: true, detail: 1, clientX: 99, clientY: 700 }));
     first.dispatchEvent(one);

@@ -10,7 +10,7 @@ import { createInterface } from "node:readline";
  * @param {string} program
  * @param {string} cwd
  * @param {string[]} options
- * @returns {Promise<string>} the origin that the program names
+ * @returns {Promise<string>} the origin that the program prints
  */
 export async function startServing(t, program, cwd, ...options) {
   const server = spawn(program, ["serve", "--port", "0", ...options], { cwd, stdio: ["ignore", "pipe", "inherit"] });

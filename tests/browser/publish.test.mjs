@@ -1,4 +1,4 @@
-/*! The commands of the workflow Pages, run on a clone. A `cargo` that only copies stands in for the compiler. */
+/*! Runs the commands of the Pages workflow on a clone. A stub `cargo` copies prebuilt files instead of compiling. */
 
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
@@ -27,7 +27,7 @@ const [fork, calls] = [join(desk, "fork"), join(desk, "cargo-calls")];
 const git = (...words) => execFileSync("git", words, { cwd: fork, stdio: "pipe" });
 
 /**
- * Writes files into the clone, or removes those without a text, and stages them.
+ * Writes files into the clone, deletes those whose content is `null`, and stages the changes.
  *
  * @param {Record<string, string | null>} files
  */
@@ -42,7 +42,7 @@ function upload(files) {
 
 mkdirSync(fork);
 git("init", "--quiet");
-// The folders that the steps read, as they are now. The sources may be an archive without a repository.
+// Copy the folders that the workflow reads from the working tree, since the sources may not be a Git repository.
 for (const folder of [".github", "www"]) cpSync(join(ROOT, folder), join(fork, folder), { recursive: true, filter: (path) => !path.endsWith("node_modules") });
 upload({ "www/my-course": null, "www/my-course/README.md": "Not a lesson.", "www/course.txt": "" });
 writeFileSync(
@@ -57,17 +57,17 @@ writeFileSync(
   { mode: 0o755 },
 );
 
-/** The page without its large files, which packs in a moment. */
+/** A copy of the built site without its large files, so that packing is fast. */
 const light = join(desk, "light");
 cpSync(DIST, light, { recursive: true, filter: (path) => !/\.(wasm|br|gz)$|(?<!ghost.picture)\.png$/.test(path) });
 
-/** The folder in which each key's files are cached. @param {string} key */
+/** Returns the cache folder for `key`. @param {string} key */
 const cached = (key) => join(desk, `cache-${key}`);
 
 /**
- * Runs the job `build` on a fresh checkout, with stand-ins for its actions.
+ * Runs the `build` job on a fresh checkout, with stubs for its actions.
  *
- * @param {string} built the page that a build gives
+ * @param {string} built the site folder that the stub `cargo` copies as its output
  * @returns {{ site?: string, log: string, compiled: boolean }} `site` is the folder that is uploaded
  */
 function runWorkflow(built) {
@@ -93,7 +93,7 @@ function runWorkflow(built) {
     writeFileSync(output, "");
     const own = Object.fromEntries(Object.entries(step.env ?? {}).map(([name, value]) => [name, filled(value)]));
     const env = { ...process.env, ...own, PATH: desk + delimiter + process.env.PATH, GITHUB_OUTPUT: output, CALLS: calls, DIST: built, CLI };
-    // Node gives it a socket for input, on which it would read `.bashrc`, and that may put the real cargo first.
+    // Node passes a socket as stdin, so without `--norc` bash reads `.bashrc`, which may put the real cargo first in PATH.
     const { status, stdout, stderr } = spawnSync("bash", ["--norc", "-e", "-c", step.run], { cwd: fork, env, encoding: "utf8" });
     result.log += stdout + stderr;
     if (status !== 0) break;
@@ -105,7 +105,7 @@ function runWorkflow(built) {
 /** @param {string} site @param {string} name */
 const read = (site, name) => readFileSync(join(site, name), "utf8");
 
-// Each test goes on with the clone and the cache of the one before.
+// These tests depend on their order: each reuses the previous test's clone and cache.
 
 test("the first run builds, waits for no test, and publishes the built-in course with its downloads", () => {
   assert.deepEqual(Object.entries(jobs).map(([name, job]) => [name, job.needs]), [["build", undefined], ["deploy", "build"]]);

@@ -1,4 +1,6 @@
-/*! Step's ladder and its closing card, by touch and by keys. `tests/system/puzzle_ladder.rs` has the logic. */
+/*! Tests the Step screen's puzzle ladder and final summary by touch and keyboard. `tests/system/puzzle_ladder.rs` tests the
+ * logic.
+ */
 
 import assert from "node:assert/strict";
 import { pageTest } from "./harness.mjs";

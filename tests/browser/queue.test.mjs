@@ -1,4 +1,4 @@
-// The instrument `queue` in its two steps: a link that clogs, and a limit that is dragged.
+// Tests the `queue` instrument in two lesson steps: a congested link, and a draggable queue limit.
 import { firstUnlessAll, pageTest } from "./harness.mjs";
 import { eventually } from "./waiting.mjs";
 

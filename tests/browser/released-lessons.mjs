@@ -1,11 +1,11 @@
-/*! Serves lessons as they were released, so that a test of a mechanism outlasts edits of the course. */
+/*! Serves lessons as they were released, so that edits to the course do not break tests of the page's features. */
 
 import { fileURLToPath } from "node:url";
 
 const FOLDER = new URL("../../www/editions/", import.meta.url);
 
 /**
- * Gives a profile's pages the released files of these lessons in place of the present ones.
+ * Serves the released editions of the named lessons to `context` instead of the current ones.
  *
  * @param {import("playwright-core").BrowserContext} context
  * @param {string[]} names Each is `RELEASE/ID`, or an id for the release `9f2a4489`.

@@ -1,4 +1,4 @@
-/*! What the release offers in a browser: the script class, messages to a host page, addresses, and what the page stores.
+/*! Tests backward compatibility in the browser: the JavaScript API, messages to a host page, URLs and stored data.
  *
  * The fixtures are those of `tests/released`, and are frozen. See `docs/reference/compatibility.md`.
  */
@@ -21,13 +21,13 @@ import { at, button, eventually, section, share, started, until } from "./words.
 const fixture = (name) => readFileSync(new URL(`../released/data/${name}`, import.meta.url), "utf8");
 const lines = (name) => fixture(name).split("\n").filter((line) => line && !line.startsWith("//"));
 
-/** A link or session of a fixture, with the turn and the short hash at which it opens. */
+/** Returns the `nth` link or session of a fixture, with its expected turn and short trace hash. */
 function stored(name, nth) {
   const [, text, turn, hash] = /^(\S+) .*? turn (\d+) .*? hash (\w+)/.exec(lines(name)[nth]);
   return { text, turn: Number(turn), hash };
 }
 
-/** Options for a page whose profile holds these items, without their prefix, and nothing else. */
+/** Returns options for a page whose local storage contains only `items`. Their keys omit the `lightcone-` prefix. */
 function profile(items, more = {}) {
   // The blank page with which a tab starts has no storage.
   const before = `if (location.protocol === "http:")
@@ -42,14 +42,14 @@ async function expectState(page, { turn, hash }) {
   assert.equal((await share(page)).hash.slice(0, hash.length), hash);
 }
 
-/** Deep equality, except that an object may have gained fields. */
+/** Asserts deep equality, except that objects in `now` may have additional fields. */
 function assertContains(now, released, path) {
   if (released === null || typeof released !== "object") return assert.equal(now, released, path);
   assert.equal(Array.isArray(released) ? now?.length : typeof now, released.length ?? "object", path);
   for (const [name, value] of Object.entries(released)) assertContains(now[name], value, `${path}.${name}`);
 }
 
-/** The members of each exported declaration, as lists of tokens, by the declaration's name. */
+/** Returns a map from the name of each exported declaration to its members, each a list of tokens. */
 function declarations(source) {
   const blocks = source.replace(/\/\*[^]*?\*\//g, "").split(/^export /m).slice(1);
   const tokens = (member) => member.match(/"[^"]*"|\w+|\?|\[\]/g) ?? [];
@@ -68,7 +68,10 @@ test("lightcone.d.ts declares every released member", () => {
   }
 });
 
-/** Runs in a page: uses every member of the class and every act. Wording is reduced to its type. */
+/**
+ * Runs in the page. Exercises every member of `Lightcone` and every act. Display text in the result is replaced by its type
+ * name.
+ */
 async function useClass({ acts, links }) {
   const { default: init, Lightcone } = await import(new URL("lightcone.js", globalThis.location.href).href);
   await init();
@@ -142,7 +145,7 @@ pageTest("a stored session and theme open", profile({ ...record(SESSION), form: 
   await eventually.equal(() => page.locator("html").getAttribute("data-theme"), "dark");
 });
 
-/** The name is FNV-1a of the link, which is the first of `links.txt`. */
+/** A session stored for the first link in `links.txt`. The key contains the link's FNV-1a hash. */
 const OF_LINK = { "link-dc2a361c0f0453a9": `001760000000000\n${stored("a87a7fd8/sessions.txt", 4).text}` };
 
 pageTest("a link leads to the work that was stored for it", profile(OF_LINK, { hash: stored("a87a7fd8/links.txt", 0).text }), async ({ page }) => {
@@ -193,7 +196,7 @@ pageTest("the JavaScript API reports when a link's run has changed", async ({ pa
   assert.deepEqual(differs, [true, false, false]);
 });
 
-/** Of `cascade`, whose default load has changed. */
+/** A first-release session of `cascade`, whose default load has since changed. */
 const FIRST_SESSION = stored("a3efe764/sessions.txt", 5);
 
 pageTest("a session of the first release opens where it was left, also after a reload", profile(record(FIRST_SESSION)), async ({ page }) => {
@@ -210,7 +213,7 @@ pageTest("lesson progress stored by the first release is migrated", profile(FIRS
 });
 
 /**
- * The items that a release's page stored, without their prefix.
+ * Returns the local storage items written by a release, without the `lightcone-` key prefix.
  * @param {string} release
  */
 function storage(release) {
@@ -221,10 +224,10 @@ function storage(release) {
 const STORED = storage("9f2a4489");
 const HAND_IN = fixture("9f2a4489/page.hand-in.txt");
 
-/** The hand-in that a page or frame saves. */
+/** Saves a hand-in from a page or frame and returns its text. */
 const handIn = async (page) => (await saved(button(await openHandIn(page), "Save the file"))).text;
 
-/** Requires a released lesson's steps, marks and evidence in a hand-in. Where the learner stands may differ. */
+/** Asserts that a hand-in has the same steps, marks and evidence for a lesson as the released one. The current step may differ. */
 function assertHasLesson(text, release, id) {
   const released = fixture(`${release}/page.hand-in.txt`);
   const steps = (whole) => new RegExp(`^lesson ${id}\n(- .*\n)+`, "m").exec(whole)?.[0].replaceAll("- >", "- ");
@@ -233,7 +236,7 @@ function assertHasLesson(text, release, id) {
 }
 
 pageTest("dropped lessons open, and their progress and evidence are handed in", profile(STORED, { hash: "#course" }), async ({ page }) => {
-  // By its title: its id `lab` may become an address of the page.
+  // Open the lesson by its title, since its id `lab` may clash with a built-in route.
   await page.getByRole("link", { name: /The first lab.*done/ }).click();
   await page.getByRole("heading", { name: "Could Bob's doubt have caused Carol's order?" }).waitFor();
   const text = await handIn(page);
@@ -290,7 +293,10 @@ if (ALL) test("pack writes a released course in all three forms", (t) => {
   }
 });
 
-/** The right answer to a step that has moved to `constellation`, whose released file has it, and the run that solved a retired goal. */
+/**
+ * Stored work on two former steps: the correct answer to a step that moved to the released edition of `constellation`, and the
+ * run that solved a retired goal.
+ */
 const GONE = {
   "name": "Ada",
   "progress-clock-sync": ">count hearsay+ crash+ summary",
@@ -318,12 +324,12 @@ pageTest("a moved step keeps its old URLs and its answer, and work on a retired 
     await expectMoved(page);
   }
 
-  // An answer makes the page write the lesson's progress anew.
+  // Answering makes the page rewrite the lesson's progress.
   await openFormerLesson();
   await answer(page, "6");
   const item = (name) => page.evaluate((name) => localStorage[`lightcone-${name}`], name);
   await eventually.match(() => item("progress-clock-sync"), /^>count\+ .* \| .*hearsay\+/);
-  // Before the reload, which would put a lost item back.
+  // Check before reloading, because the init script would restore a lost item.
   assert.equal(await item("evidence-clock-sync/hearsay"), GONE["evidence-clock-sync/hearsay"]);
   await page.reload();
   await started(page);
@@ -353,7 +359,7 @@ pageTest("stored sandbox programs and a released sandbox link still open", profi
   }
 });
 
-/** Serves files, by their paths below the page's folder, as if they lay there. */
+/** Serves local files as part of the site. `files` maps paths on the site to paths relative to this module. */
 async function beside(context, files) {
   for (const [place, path] of Object.entries(files)) {
     const isWanted = (url) => decodeURIComponent(url.pathname) === MOUNT + place;
@@ -362,7 +368,7 @@ async function beside(context, files) {
 }
 
 /**
- * The files of a release's course, by their paths below the page's folder.
+ * Returns the files of a release's course in the format that `beside` takes.
  * @param {string} release
  */
 function teachersFiles(release) {
@@ -388,7 +394,7 @@ pageTest("solved problems, an earlier edition's work, a drawn figure and a dare 
   await go("#draw");
   await sketch.openSource(page);
   await eventually.equal(() => sketch.source(page), fixture("d223fa9d/figures/drawn.txt"));
-  // The source's comment asks for black and white.
+  // A comment in the figure's source selects black and white.
   await eventually.equal(() => page.locator(".sketch .lane-name rect").first().getAttribute("fill"), "var(--panel)");
   const [file, link] = lines("d223fa9d/figure-links.txt").at(-1).split(" ");
   await go(link);
@@ -469,7 +475,7 @@ const PLATFORM = `${COURSE}<iframe width="1300" height="800"></iframe>`;
 
 const RUMOUR = "Could Bob's doubt have caused Carol's order?";
 
-/** The heading at which each record resumes, and the scores that its release reported. */
+/** For each release's SCORM record, the heading at which it resumes and the scores that the release reported. */
 const RECORDS = {
   "9f2a4489": { heading: RUMOUR, scores: ["counter 100", "rumour 100", "week-1 0"] },
   "448f7403": { heading: RUMOUR, scores: ["rumour 100", "tickets 100"] },
@@ -503,11 +509,11 @@ pageTest("a released catalogue translates the page", TRANSLATED, async ({ contex
   await beside(context, { "languages/qps/words.txt": "../released/data/9f2a4489/translation.txt" });
   const page = await another({ query: "?lang=qps", hash: "#course" });
   await page.locator(".site-header > button.icon").last().click();
-  // One of the page's own texts, which is in the header's menu, and one that is compiled in.
+  // Check one string from the page's catalogue, shown in the header menu, and one that is compiled in.
   for (const name of ["top.lab", "scene.herd"]) {
     const text = lines("9f2a4489/translation.txt").find((line) => line.startsWith(`${name}: `)).split(": ")[1];
     await page.getByText(new RegExp(`${text}(?!\\d)`)).first().waitFor();
   }
-  // The translation has no other files, and the page asks for them.
+  // The page requests other translation files that this fixture lacks, so ignore those 404 errors.
   assert.deepEqual(problems.filter((it) => !/^status 404: .*\/languages\/|^console error: .* 404/.test(it)), []);
 });

@@ -1,4 +1,4 @@
-/*! `lightcone serve --lessons` with the built page. On a release, this is under its content policy. */
+/*! Tests live reload in `lightcone serve --lessons`. With a release build, the page's Content Security Policy applies. */
 
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

@@ -1,11 +1,11 @@
-/*! Takes a lesson's step through each frame at which it waits for the learner. The page must have reduced motion. */
+/*! Drives a lesson step through every state in which it waits for the learner. Requires reduced motion. */
 
 import { MOUSE, set, stamp, win } from "./player.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 /** @typedef {ReturnType<typeof import("./player.mjs").steps>[number] & { place: number, text: string }} Step */
 
-/** Waits until the page has stayed the same for some frames. @param {Page} page */
+/** Waits until the DOM has been unchanged for several frames. @param {Page} page */
 const rest = (page) =>
   page.evaluate(async () => {
     let quiet = 0;
@@ -19,10 +19,13 @@ const rest = (page) =>
     observer.disconnect();
   });
 
-/** Runs in a page: whether a table's runs have all been made. */
+/** Runs in the page. Returns whether all runs of the step's table have finished. */
 const isCounted = () => [...document.querySelectorAll(".board progress")].every((bar) => bar.position === 1);
 
-/** Presses a button, if it is there, without a pointer whose hover would show. @param {import("playwright-core").Locator} button */
+/**
+ * Clicks a button if it exists, and returns whether it did. Does not move the pointer, so no hover style appears.
+ * @param {import("playwright-core").Locator} button
+ */
 async function press(button) {
   const isThere = await button.evaluateAll(([first]) => (first?.click(), first !== undefined));
   if (isThere) await rest(button.page());
@@ -43,10 +46,10 @@ async function startAgain(page) {
  * @param {string} lesson
  * @param {Step} step
  * @param {(name: string) => Promise<void>} take
- * @param {boolean} isBrief leaves out beats and wrong answers
+ * @param {boolean} isBrief whether to skip beats and wrong answers
  */
 export async function playStep(page, lesson, step, take, isBrief) {
-  // By way of the map, so that nothing of the step before passes for this one.
+  // Go through the course map, so that elements of the previous step are not mistaken for this step's.
   await page.evaluate(() => (location.hash = "#course"));
   await page.locator(".course-main").waitFor();
   await page.evaluate((hash) => (location.hash = hash), `#${lesson}/${step.id}`);
@@ -64,7 +67,7 @@ export async function playStep(page, lesson, step, take, isBrief) {
 
   if (/^quiz:/m.test(step.text)) return playQuiz(page, take);
   if (/^search(es)?:/m.test(step.text)) return search(page, step, take);
-  // Beside a list of answers, a ring only selects its event.
+  // Prefer the answer list: when there is one, clicking a ring in the picture only selects its event.
   const choices = page.locator((await page.locator(".answer").count()) ? ".answer" : ".pick:not(.drag)");
   const count = await choices.count();
   if (step.win || step.stamps || step.isGoal) {

@@ -1,22 +1,22 @@
-/*! Keeps a profile and its tab for the next test, unless the last one left something that cannot be undone.
+/*! Reuses a browser profile and its tab for the next test, unless the previous test made changes that cannot be undone.
  *
- * A fresh profile has a new process, which compiles the page's WebAssembly again.
+ * This saves time, because a fresh profile starts a new process that recompiles the page's WebAssembly.
  */
 
 /** @typedef {import("playwright-core").BrowserContext} Context */
 /** @typedef {import("playwright-core").Page} Page */
 
-/** The methods of a page whose effects end with its document, or are set anew for each test. Any other costs the tab. */
+/** Page methods whose effects end with the document or are reset for each test. Any other method prevents reuse of the tab. */
 const KEEP_TAB =
   /^(goto|reload|goBack|goForward|evaluate.*|addScriptTag|locator|getBy.*|frameLocator|waitFor.*|url|title|frames|mainFrame|opener|workers|context|isClosed|screenshot|viewportSize|setViewportSize|emulateMedia)$/;
 
-/** The methods of a profile that leave nothing, or only tabs, which are closed. */
+/** Context methods that have no lasting effect, apart from opening tabs that are closed after the test. */
 const KEEP_BOTH = /^(browser|pages|newPage|isClosed|waitForEvent)$/;
 
-/** The methods of a profile that cost only the tab. Any other costs the profile. */
+/** Context methods that prevent reuse of the tab only. A method in neither list prevents reuse of the profile. */
 const KEEP_PROFILE = /^(route|unroute|unrouteAll|newCDPSession)$/;
 
-/** The storage of an origin that a script cannot clear in one call. */
+/** The storage types that a page script cannot clear in one call. */
 const OTHER_STORAGE = "cookies,indexeddb,cache_storage,service_workers,file_systems";
 
 /**
@@ -40,11 +40,11 @@ const listeners = (emitter) => emitter.eventNames().reduce((sum, name) => sum + 
 
 export class ReusedProfile {
   #blank;
-  /** A tab that no test sees. It keeps the process alive, and holds the modules that were loaded. */
+  /** A tab hidden from tests, which keeps the process and its compiled Wasm modules alive. */
   #holder;
   #modules = new Set();
   #tab;
-  /** What the present test has made unfit for the next: "tab", "profile", or both. */
+  /** The resources that the current test has made unsafe to reuse: "tab", "profile", or both. */
   #spent = new Set();
   #listenersBefore;
 
@@ -79,7 +79,7 @@ export class ReusedProfile {
     });
   }
 
-  /** The tab, on an empty page, without history, storage or a pointer. What is done from here on counts as the test's. */
+  /** Returns the tab on a blank page, with history, storage and pointer reset. Later calls are attributed to the test. */
   async begin() {
     if (!this.#tab) {
       const page = await this.context.newPage();
@@ -94,9 +94,9 @@ export class ReusedProfile {
   }
 
   /**
-   * Ends a test that has passed, and says whether the profile can serve another.
+   * Cleans up after a passing test, and returns whether the profile can be reused.
    *
-   * @param {() => Promise<unknown>} undo Takes back what was set up before `begin`.
+   * @param {() => Promise<unknown>} undo Reverts the setup done before `begin`.
    * @param {{ keepsTab: boolean }} options
    */
   async end(undo, { keepsTab }) {
@@ -106,7 +106,7 @@ export class ReusedProfile {
     const isTabFit = keepsTab && !this.#spent.has("tab") && listeners(tab) === ofTab;
 
     await undo();
-    // A page stores its session as it is left, so all are left before the storage is cleared.
+    // A page saves its session on unload, so navigate every page away before clearing the storage.
     const pages = this.context.pages();
     await Promise.all(pages.map((page) => page.goto(this.#blank)));
     await this.context.unrouteAll({ behavior: "ignoreErrors" });
@@ -119,7 +119,8 @@ export class ReusedProfile {
 }
 
 /**
- * Runs in a page: keeps these modules. V8 shares the code of equal modules within a process, for as long as one of them lives.
+ * Runs in the page. Compiles and retains the given Wasm modules. V8 shares compiled code between identical modules in a process
+ * as long as one of them is alive.
  *
  * @param {string[]} addresses
  */
@@ -128,7 +129,7 @@ async function hold(addresses) {
   for (const address of addresses) held[address] ??= await WebAssembly.compileStreaming(fetch(address));
 }
 
-/** Runs in a page: clears the storage, and says whether the locks of the pages that were left are released. */
+/** Runs in the page. Clears the storage, and returns whether the unloaded pages have released their locks. */
 async function clear() {
   window.name = "";
   sessionStorage.clear();

@@ -1,4 +1,4 @@
-/*! Differences of Safari that Chromium can imitate: no `contextmenu` on iOS, and versions that are too old. */
+/*! Tests Safari behaviour that Chromium can simulate: the missing `contextmenu` event on iOS, and unsupported versions. */
 
 import { pageTest } from "./harness.mjs";
 import { stage } from "./lab.mjs";

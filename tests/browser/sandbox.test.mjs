@@ -1,4 +1,6 @@
-/*! The sandbox, and lessons with a program: editing, mistakes, bounds, links, loading, and that no text is lost. */
+/*! Tests the sandbox and lessons with a program: editing, errors, limits, links, loading, and that the user's code is never
+ * lost.
+ */
 
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
@@ -19,14 +21,14 @@ const [, COUNTER] = /^```program\n([^]*?)^```$/m.exec(LESSON);
 const HELD = "No assertion failed in this run.";
 const SANDBOX = { guided: true, hash: "#sandbox", reducedMotion: "reduce" };
 
-/** The counter with other code for a request, on line 24. @param {string} code */
+/** Returns the counter program with the request handling on line 24 replaced by `code`. @param {string} code */
 const counting = (code) => COUNTER.replace("self.count += 1;", code);
 /** @param {Page} page @param {string | RegExp} words */
 const says = (page, words) => page.getByRole("status", { name: "What came of the program" }).filter({ hasText: words }).waitFor();
 /** @param {Page} page @param {string} text */
 const holds = (page, text) => until(async () => (await code(page).text()) === text, "the text in the editor");
 
-/** The link to the run, and its hash. @param {Page} page */
+/** Returns the fragment of the run's share link and its trace hash. @param {Page} page */
 async function shared(page) {
   await button(page, "Share").click();
   const [link, hash] = [await page.getByRole("textbox", { name: "Link", exact: true }).inputValue(), await page.locator("#trace-hash").innerText()];
@@ -281,7 +283,7 @@ for (const viewport of firstUnlessAll([{ width: 390, height: 800 }, { width: 144
   });
 }
 
-/** Passes the step's run of the counter, and counts a later retry. */
+/** An incorrect fix that passes the step's own run but still counts a later retry. */
 const LATE_RETRY = counting("if self.count == 0 || net.now > 600 { self.count += 1; }");
 
 /** Opens the goal of the counter's lesson. @param {Page} page */
@@ -348,7 +350,7 @@ pageTest("grading in the page also searches for counterexamples to a fix", { ...
     const text = given.replace('net.note("delivers", id);', `$& ${relay}`);
     return [name, `lightcone-hand-in 1\nname ${name}\nlesson gossip\n${line}${deflateRawSync(text).toString("base64url")}\nend\n`];
   };
-  // Only the search restarts a node, and so refutes the second.
+  // The second program fails only when a node restarts, which happens only in the search.
   const files = [handIn("Ada", "net.send_all(Message::News(id));"), handIn("Bo", "assert!(self.disk.starts == 1); net.send_others(Message::News(id));")];
   await page.evaluate((files) => {
     const dataTransfer = new DataTransfer();

@@ -1,4 +1,4 @@
-/*! The SCORM package in a platform whose runtime is `scorm-again`: what it reports, and resuming in another browser. */
+/*! Tests the SCORM package against the `scorm-again` runtime: the data it reports, and resuming in another browser. */
 
 import assert from "node:assert/strict";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -83,7 +83,7 @@ async function attend(profile, id, record = { core: {} }, launchPage = LAUNCH) {
     launcher,
     course: page.frames()[2],
     reported: (holds, what) => until(async () => holds((await committed()) ?? { core: { score: {} } }), what, LONG),
-    /** Waits until the lessons are counted, and two more reports were made. */
+    /** Waits for two more reports that include scores, which are available once the lessons have been counted. */
     async settled() {
       await launcher.locator("iframe").evaluate((frame) => new Promise((done) => {
         const { lightconeLms: lms } = frame;
@@ -156,7 +156,7 @@ test("the whole course is completed, and resumed from 4,096 characters", async (
   assert.ok(record.suspend_data.length <= 4096);
   assert.equal(record.core.lesson_status, "completed");
 
-  // Without the stored score, so that it must follow from the resumed progress.
+  // Omit the stored score, so that it has to be recomputed from the resumed progress.
   const second = await attend(await newProfile(), "ada", { core: { lesson_location: "#course" }, suspend_data: record.suspend_data });
   await second.reported(scoreOf(POINTS), "all points again");
   await eventually.equal(() => second.course.locator("a.topic[data-passed]").count(), WHOLE_COURSE.match(/^lesson /gm).length);
@@ -189,7 +189,7 @@ const AT_QUESTION = { core: { lesson_location: "#homework/ready" } };
 const result = ({ core }) => [core.lesson_status, core.score.raw];
 const hasScore = (score) => ({ core }) => core.score.raw === score;
 
-/** The record of a session in which the learner gives this answer. */
+/** Runs a session in which the learner chooses the answer `words`, and returns the platform's record. */
 async function answered(profile, words, record = AT_QUESTION) {
   const session = await attend(profile, "ada", record, WEEK_1);
   await answer(session.course, words);
@@ -205,7 +205,7 @@ test("a first answer stays in the record when the learner corrects it in another
   assert.match(handIn, /^- >ready\+ answer 1 first 2$/m);
 });
 
-/** The result of a session in which the learner does nothing, and its notices. */
+/** Runs a session in which the learner does nothing. Returns the status, the score and the ids of any notices. */
 async function opened(profile, record, launchPage = WEEK_1) {
   const session = await attend(profile, "ada", record, launchPage);
   await session.settled();
@@ -213,7 +213,7 @@ async function opened(profile, record, launchPage = WEEK_1) {
   return [...result(await session.leave()), ...notices];
 }
 
-/** Accepts the offer of the browser's work, which must earn the point. */
+/** Accepts the offer to restore locally stored work, waits for full marks, and returns the platform's record. */
 async function restored(profile, record) {
   const session = await attend(profile, "ada", record, WEEK_1);
   await session.launcher.getByRole("button", { name: "Restore it" }).click({ timeout: LONG });
@@ -240,7 +240,7 @@ test("a wrong answer does not complete the course, and review mode warns, saves 
   await answer(review.course, "Quite so");
   await review.settled();
   assert.equal(await review.leave(), undefined);
-  // Twice, since the first launch replaces the browser's work by the record.
+  // Launch twice, because the first launch replaces the locally stored work with the platform's record.
   assert.deepEqual(await opened(profile, wrong), ["incomplete", "0", "unsent"]);
   assert.deepEqual(await opened(profile, wrong), ["incomplete", "0", "unsent"]);
   assert.deepEqual(result(await restored(profile, wrong)), ["completed", "100"]);

@@ -1,4 +1,4 @@
-/*! The search of the course's map: what it finds, what it quotes, and where it leads. */
+/*! Tests the search on the course map: its results, excerpts and links. */
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -11,20 +11,20 @@ const MAP = { guided: true, hash: "#course", waitFor: ".module", viewport: { wid
 /** @param {string} name */
 const text = (name) => readFileSync(join(DIST, name), "utf8");
 
-/** Each line of `search.txt`: the results of which one must be among the first two, and its queries. */
+/** The queries in `search.txt`. For each, one of `places` must be among the first two results. */
 const EXPECTED = readFileSync(new URL("search.txt", import.meta.url), "utf8").split("\n").filter((line) => /^\w/.test(line)).flatMap((line) => {
   const [places, queries] = line.split(/: (.*)/);
   return queries.split(" | ").map((query) => ({ query, places: places.split(" ") }));
 });
 
-/** Each form and synonym of the glossary, with its term and the places that it names. */
+/** Every word form and synonym in the glossary, with its main term and the locations that its entry refers to. */
 const NAMES = text("glossary.md").split(/^- (?=\*)/m).slice(1).flatMap((entry) => {
   const row = (pattern) => pattern.exec(entry)?.[1].replaceAll("*", "").split(", ") ?? [];
   const [forms, places] = [row(/^(.*?): /), row(/- See: (.*)/)];
   return [...forms, ...row(/- Also: (.*)/)].map((name) => ({ name, term: forms[0], places }));
 });
 
-/** Only a released edition of a lesson has this term. */
+/** A glossary term that appears only in an earlier edition of a lesson. */
 const UNTAUGHT = "fractured read";
 
 /** Types a query, and waits until all lessons are searched. */
@@ -33,7 +33,7 @@ async function search(page, query) {
   await page.locator("course-search").getByText(/^(Results: \d+\.|Nothing was found\..*name for it\.)( The course.*)?$/).waitFor();
 }
 
-/** What the page shows for each query. */
+/** Returns the definitions, links and text that the page shows for each query. */
 const results = (page, queries) =>
   page.locator("course-search").evaluate((element, queries) => {
     const links = (within, selector) => [...within.querySelectorAll(selector)].map((link) => link.getAttribute("href").slice(1));

@@ -1,4 +1,6 @@
-/*! `cargo xtask sheets`: every resting frame of the lessons as contact sheets, for an author to read. It also prints what a frame has out of sight. */
+/*! Implements `cargo xtask sheets`, which makes contact sheets for lesson authors. Each frame is a screenshot of a state in
+ * which a lesson waits for the learner. Also prints the elements that are not fully visible in each frame.
+ */
 
 import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -15,7 +17,7 @@ import { started } from "./waiting.mjs";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
-/** By the window's width: its height, and a sheet's columns, frames and width of a frame. */
+/** Layouts keyed by viewport width: the viewport height, columns and frames per sheet, and frame width in pixels. */
 const LAYOUTS = {
   1366: { height: LAPTOP.height, columns: 2, frames: 6, cell: 840 },
   1440: { height: 900, columns: 2, frames: 4, cell: 840 },
@@ -24,7 +26,7 @@ const LAYOUTS = {
 
 const KNOWN = [...LESSONS, ENDING];
 
-/** The options, and the steps of each chosen lesson. */
+/** Parses the command line. Returns the options and the steps of each selected lesson. */
 function readArguments() {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
@@ -60,7 +62,7 @@ async function layOut({ cells, columns, cell }) {
 }
 
 /**
- * Replaces the files of one lesson: its sheets, its frames at full size, and their words.
+ * Replaces one lesson's output files: the contact sheets, the full-size frames and a transcript of their text.
  *
  * @param {import("playwright-core").Page} blank
  * @param {ReturnType<typeof readArguments>} options

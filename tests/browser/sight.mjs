@@ -1,4 +1,4 @@
-/*! What a learner sees without scrolling, in the windows that an ordinary laptop and phone leave to a page. */
+/*! Checks what a learner can see without scrolling in typical laptop and phone viewports. */
 
 /** @typedef {import("playwright-core").Page} Page */
 
@@ -6,12 +6,13 @@ export const LAPTOP = { width: 1366, height: 657 };
 export const PHONE = { width: 390, height: 664 };
 
 /**
- * Runs in a page: what is wrong with the elements of these selectors. Each of `needed` must match one that is displayed.
+ * Runs in the page. Returns the visibility problems of the matching elements. Each selector in `needed` must match a displayed
+ * element.
  *
  * @param {{ needed: string[], optional: string[] }} selectors
  */
 function inspect({ needed, optional }) {
-  /** Rounding and borders may cost so many pixels. */
+  /** Tolerance for rounding and borders, in pixels. */
   const SLACK = 1.5;
   const box = (/** @type {Element} */ it) => it.getBoundingClientRect();
   const isShown = (/** @type {Element} */ it) => it.checkVisibility({ visibilityProperty: true }) && box(it).width > 1 && box(it).height > 1;
@@ -46,11 +47,12 @@ function inspect({ needed, optional }) {
 }
 
 /**
- * What is missing, outside the window, under a bar that sticks to it, or cut by a box that scrolls. Nothing is scrolled.
+ * Describes the elements that are missing, outside the viewport, covered by a sticky bar or clipped by a scroll container. Does
+ * not scroll.
  *
  * @param {Page} page
  * @param {string[]} needed
- * @param {string[]} optional what must be in sight only if the page has it
+ * @param {string[]} optional selectors that are checked only if they match a displayed element
  * @returns {Promise<string[]>}
  */
 export const outOfSight = (page, needed, optional = []) => page.evaluate(inspect, { needed, optional });
@@ -60,14 +62,14 @@ const TOLD = [".step > :is(.said, .reached, .prose:not(:has(.fold)))", ".stage-c
 const CONTROLS = [".answer", ".answers .primary", ".controls", ".flips .switch", ".hand .row", ".offer", ".program-excerpt", ".instrument-handle", ".pick", ".problem-actions .primary"];
 
 /**
- * What a lesson's step keeps out of sight of a learner who never scrolls. While it asks that is its text, picture and
- * controls; once answered, its text, picture and Next.
+ * Describes the parts of a lesson step that are not visible without scrolling. Checks the text and picture, plus the controls
+ * before the step is answered or the Next button afterwards.
  *
  * @param {Page} page
  * @param {boolean} isAnswered
  */
 export async function stepOutOfSight(page, isAnswered) {
-  // Playwright scrolls to whatever it presses.
+  // Reset the scroll positions, because Playwright scrolls to whatever it clicks.
   await page.evaluate(() => [document.scrollingElement, ...document.querySelectorAll(".step, .step-problem")].forEach((it) => it.scrollTo(0, 0)));
   return outOfSight(page, ["#step-heading", PICTURE], [...TOLD, ...(isAnswered ? [".next"] : CONTROLS)]);
 }

@@ -1,4 +1,4 @@
-/*! The single HTML file, opened from a folder that holds nothing else. Any request fails a test. */
+/*! Tests the single-file build, opened from an otherwise empty folder. A request for any other resource fails the test. */
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";

@@ -1,6 +1,6 @@
-/*! Finds places in a lettered diagram, and drags between them. */
+/*! Helpers that locate points in a space-time diagram with lettered events, and drag between them. */
 
-/** A function that gives the pixel of a lane and a column. Lane 0.5 is halfway between the first two. */
+/** Returns a function that maps a lane and column to pixel coordinates. Lane 0.5 is halfway between the first two lanes. */
 export async function grid(page) {
   const [origin, nextColumn, nextLane] = await page.locator(".sketch").evaluate((sketch) => {
     const [first, second] = [...sketch.querySelectorAll(".lane")].map((lane) => lane.querySelectorAll("circle"));
@@ -10,7 +10,7 @@ export async function grid(page) {
   return (lane, column) => origin.map((start, axis) => start + lane * (nextLane[axis] - start) + column * (nextColumn[axis] - start));
 }
 
-/** A mouse's `tap` and `drag`. `meanwhile` runs before it lets go. */
+/** Returns `tap` and `drag` helpers for the mouse. `drag` calls `meanwhile` before releasing the button. */
 export function mouse(page) {
   return {
     tap: (at) => page.mouse.click(...at),
@@ -24,7 +24,7 @@ export function mouse(page) {
   };
 }
 
-/** The same for a finger. */
+/** Returns `tap` and `drag` helpers for touch. `drag` calls `meanwhile` before ending the touch. */
 export async function finger(page) {
   const session = await page.context().newCDPSession(page);
   const touch = (type, ...points) => session.send("Input.dispatchTouchEvent", { type, touchPoints: points.map(([x, y]) => ({ x, y })) });
@@ -53,5 +53,5 @@ export async function openSource(page) {
   return page.getByRole("textbox", { name: "The figure, line by line" });
 }
 
-/** The source, once it is open. */
+/** Returns the figure's source text. Call `openSource` first. */
 export const source = (page) => page.locator(".draw-source textarea").inputValue();

@@ -1,4 +1,4 @@
-/*! Playing the network on a lesson's stage: losing and delaying messages, and crashing a node, by mouse, finger and keys. */
+/*! Tests losing messages, delaying messages and crashing a node on a lesson's stage, by mouse, touch and keyboard. */
 
 import { ALL, pageTest } from "./harness.mjs";
 import { FINGER, MOUSE, middle } from "./player.mjs";
@@ -7,7 +7,7 @@ import { eventually, turn, until } from "./words.mjs";
 const targets = (page) => page.locator(".stage-targets");
 const card = (page, says) => targets(page).getByRole("button", { name: says });
 const goods = (page, verb) => targets(page).getByRole("button", { name: `${verb} “goods 2” from Shop to Ann`, exact: true });
-/** The grip at the head of the arrow "goods 2". It has no name, and precedes the message's button. */
+/** Locates the drag handle at the head of the "goods 2" arrow. It has no accessible name, and precedes the message's button. */
 const arrival = (page) => goods(page, "Lose").locator("xpath=preceding-sibling::*[1][@class='of-arrival']");
 
 async function expectLost(page) {
@@ -20,7 +20,7 @@ async function expectDelivered(page) {
   await eventually.doesNotMatch(() => page.locator(".stage-caption").innerText(), /gets no goods/);
 }
 
-// On a phone time runs down.
+// On a phone the time axis is vertical.
 for (const [width, height, hand, axis, later, earlier] of [[1440, 900, MOUSE, "x", "ArrowRight", "ArrowLeft"], [390, 844, FINGER, "y", "ArrowDown", "ArrowUp"]]) {
   const at = (hash) => ({ guided: true, hash, released: ["fallacies", "thruster"], viewport: { width, height }, touch: hand === FINGER });
   const tap = async (locator) => hand.tap(locator.page(), await middle(locator));
@@ -28,7 +28,7 @@ for (const [width, height, hand, axis, later, earlier] of [[1440, 900, MOUSE, "x
 
   if (ALL || hand === FINGER) pageTest(`a tap loses a message, and a second brings it back, at ${width} px`, at("#fallacies/2"), async ({ page }) => {
     await expectDelivered(page);
-    // On the scissors, which are drawn at the left end of the button.
+    // Tap the scissors icon at the left end of the button.
     const { y } = await middle(goods(page, "Lose"));
     await hand.tap(page, { x: (await goods(page, "Lose").boundingBox()).x + 4, y });
     await expectLost(page);
@@ -54,7 +54,7 @@ for (const [width, height, hand, axis, later, earlier] of [[1440, 900, MOUSE, "x
     await expectDelivered(page);
     const from = await middle(arrival(page));
     const to = { ...from, [axis]: from[axis] + 40 };
-    // On a phone the miss then takes some of the picture's height, so places are compared within the picture.
+    // On a phone the feedback on a failed attempt shrinks the picture, so compare positions relative to the picture.
     const [picture, length] = [() => page.locator(".pic").boundingBox(), axis === "y" ? "height" : "width"];
     const before = await picture();
     const inPicture = (at, box) => ((at - box[axis]) / box[length]) * before[length];

@@ -1,4 +1,6 @@
-/*! The screen Step: a puzzle by touch and by keys, its rounds, an own cure, its address and its stars. `tests/system/games.rs` and `duels.rs` have the logic. */
+/*! Tests puzzles on the Step screen: touch and keyboard input, rounds, custom fixes, URLs and stars. `tests/system/games.rs`
+ * and `duels.rs` test the logic.
+ */
 
 import assert from "node:assert/strict";
 import { code } from "./editor.mjs";

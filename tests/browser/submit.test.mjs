@@ -1,4 +1,4 @@
-/*! Submit in the sandbox: its workers give the command line's verdict and score, and it can be stopped. */
+/*! Tests Submit in the sandbox: its workers produce the same verdict and score as the CLI, and can be stopped. */
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
@@ -16,7 +16,7 @@ const SANDBOX = { guided: true, hash: "#sandbox" };
 const path = (name) => fileURLToPath(new URL(`../challenges/${name}.txt`, import.meta.url));
 /** @param {string} name */
 const text = (name) => readFileSync(path(name), "utf8");
-/** What `lightcone judge` prints, on one line. @param {string} name */
+/** Returns the output of `lightcone judge` as a single line. @param {string} name */
 const judged = (name) => spawnSync(CLI, ["judge", path(name)], { encoding: "utf8" }).stdout.replace(/\s+/g, " ");
 /** @param {Page} page @param {string | RegExp} words */
 const says = (page, words) => page.getByRole("status", { name: "What came of the program" }).filter({ hasText: words }).waitFor();

@@ -1,4 +1,4 @@
-/*! The built-in lessons, as the repository lists them. */
+/*! Lists of the built-in lessons, read from the repository. */
 
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
@@ -6,20 +6,20 @@ import { settled } from "./words.mjs";
 
 const source = (path) => new URL(`../../${path}`, import.meta.url);
 
-/** The ids of the course's lessons, which the challenges and problem sets are not among. */
+/** The ids of the course's lessons, excluding challenges, problem sets, puzzles and the module's ending. */
 export const LESSONS = readdirSync(source("www/lessons")).map((file) => file.replace(/\.md$/, "")).filter((id) => !/^(challenge-|practice-|puzzles-|five-outcomes$)/.test(id));
 
 const SYLLABUS = readFileSync(source("src/course/lesson/syllabus.rs"), "utf8");
 
 const listed = (name) => new RegExp(`const ${name}: &str = "([^"]+)"`).exec(SYLLABUS)?.[1].split(/[\s\\]+/) ?? assert.fail(`the syllabus has no list ${name}`);
 
-/** The ids of the module's lessons, of its ending, of *Going further*, and of all these. */
+/** Lesson ids on the learning path: the core module, its ending, *Going further*, and all three combined. */
 export const CORE = listed("MODULE");
 export const ENDING = "five-outcomes";
 export const FURTHER = listed("FURTHER");
 export const PATH_LESSONS = [...CORE, ENDING, ...FURTHER];
 
-/** Opens a lesson by its address in a page that has started. The page adds a step to the address once the text is there. */
+/** Opens a lesson by URL in a running page. The page appends a step to the URL once the lesson has loaded. */
 export async function openLesson(page, id) {
   await page.evaluate((id) => (location.hash = `#${id}`), id);
   await page.waitForFunction((id) => location.hash.startsWith(`#${id}/`), id);

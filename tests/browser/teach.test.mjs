@@ -1,4 +1,4 @@
-/*! The page for teachers, and lessons printed as worksheets and keys. */
+/*! Tests the Teach page, and printing lessons as worksheets and answer keys. */
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";

@@ -1,10 +1,10 @@
-/*! Waiting for the page: for its start, its next drawing, its storage, and for a value. */
+/*! Helpers that wait for the page to start, render, save its session or show a value. */
 
 import assert from "node:assert/strict";
 
 /**
- * Waits until the page has drawn what was sent. One frame may ask for another: a dial's value is sent in the first, and the
- * table follows in the second. A run that plays always asks for one, so the wait is bounded.
+ * Waits until the page has rendered all pending input. One animation frame may request another: for example, a dial's value is
+ * sent in the first and the table updates in the second. Playback always requests another, so the wait is bounded.
  */
 export async function settled(page) {
   await page.evaluate(async () => {
@@ -15,18 +15,21 @@ export async function settled(page) {
   });
 }
 
-/** Waits until the program has replaced the first picture. Until then, keys and clicks are queued and repeats dropped. */
+/** Waits until the application has replaced the loading screen. Until then, keys and clicks are queued and repeats dropped. */
 export async function started(page) {
   await page.waitForFunction(() => document.querySelector("main") && !document.querySelector("#boot"));
 }
 
-/** Waits until the session is stored, 500 ms after a change. The timer is the page's, so it fires after that one under any load. */
+/**
+ * Waits until the session is saved, 500 ms after a change. The wait uses a timer in the page, so it ends after the save timer
+ * fires under any load.
+ */
 export async function stored(page) {
   await settled(page);
   await page.evaluate(() => new Promise((done) => setTimeout(done, 600)));
 }
 
-/** Makes an assertion that reads its value again until it holds, and fails with the last value. */
+/** Wraps an assertion so that it polls a value until it passes. After `millis`, it fails with the last value. */
 const waiting = (check, millis) => async (read, ...expected) => {
   for (const end = Date.now() + millis; ; ) {
     try {
@@ -38,18 +41,21 @@ const waiting = (check, millis) => async (read, ...expected) => {
   }
 };
 
-/** The assertions of `eventually`, with another time limit. */
+/** Returns the assertions of `eventually` with a timeout of `millis`. */
 export const within = (millis) =>
   Object.fromEntries(["ok", "equal", "notEqual", "deepEqual", "match", "doesNotMatch"].map((name) => [name, waiting(assert[name], millis)]));
 
 /**
- * Node's assertions for values on the page, which may be drawn some frames after an action:
- * `await eventually.equal(() => rows.count(), 2)`. The function must only read. To assert that something does not appear,
+ * Polling versions of Node's assertions, for values that may be rendered several frames after an action: `await
+ * eventually.equal(() => rows.count(), 2)`. The callback must have no side effects. To assert that something does not appear,
  * first wait for something that the action does show.
  */
 export const eventually = within(60_000);
 
-/** Waits until something holds. The limit only ends a test that has failed: it must suit a busy machine. */
+/**
+ * Polls until `holds` returns a truthy value. The timeout must be long enough that only a failing test reaches it, even on a
+ * busy machine.
+ */
 export async function until(holds, what, millis = 60_000) {
   for (let tried = 0; tried < millis / 50; tried += 1) {
     if (await holds()) return;

@@ -1,4 +1,4 @@
-/*! The world view: tapping a chip, a card's menu, its text twin and its export, in the Lab and in a lesson. */
+/*! Tests the world view in the Lab and in a lesson: tapping a chip, a card's menu, the text alternative and export. */
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";

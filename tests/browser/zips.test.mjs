@@ -1,4 +1,4 @@
-/*! The zips of the site and of the SCORM package, unpacked as a teacher or a platform would. */
+/*! Tests the site zip and the SCORM package, unpacked as a teacher or a learning platform would. */
 
 import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -10,7 +10,7 @@ import { MOUNT, serve } from "./serve.mjs";
 import { skipBeats } from "./waiting.mjs";
 
 /**
- * The files of a download by their names.
+ * Unzips a download and returns its files, keyed by name.
  *
  * @param {string} name
  */
@@ -30,7 +30,7 @@ pageTest("the unpacked site shows an edited lesson, on a host that prefers compr
 
   const server = await serve(folder, { compresses: true });
   t.after(server.close);
-  // A new profile: the harness's own refuses every other origin.
+  // Use a new profile, because the harness's profile blocks all other origins.
   const page = await context.browser().newPage();
   await page.addInitScript(skipBeats);
   await page.goto(`${server.origin}${MOUNT}#thruster/start`);

@@ -1,4 +1,4 @@
-/*! The npm tarball, installed into a project outside the checkout: in Node, through two bundlers, and by tsc. */
+/*! Installs the npm tarball into a project outside the checkout, and tests it with Node, two bundlers and tsc. */
 
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
@@ -15,10 +15,10 @@ import { MOUNT, launch, serve } from "../serve.mjs";
 const VITE = "vite@6.4.6";
 const TSC = fileURLToPath(new URL("../node_modules/typescript/bin/tsc", import.meta.url));
 
-/** What the native program gives for the scene. */
+/** The native program's trace hash for the `thruster` scene. */
 const [, HASH] = /\b([0-9a-f]{64})$/m.exec(readFileSync(new URL("../../golden/thruster.txt", import.meta.url), "utf8"));
 
-/** A user's script, which tells what it saw. */
+/** A sample script that uses the package and reports its results. */
 const SCRIPT = `
 import init, { Lightcone } from "lightcone";
 init().then(() => {
@@ -50,7 +50,7 @@ function expectNativeRun({ hash, svg, again, refusal }) {
   assert.match(refusal, /no-such-scene/);
 }
 
-/** What the script saw in the page that a bundler wrote to this folder of the project. */
+/** Opens the bundled page in the project's `folder` and returns the results of `SCRIPT`. */
 async function seenInPage(folder) {
   const [server, browser] = [await serve(join(project, folder)), await launch()];
   try {

@@ -1,4 +1,6 @@
-/*! The installed program, in a folder outside the checkout: unpacked from `LIGHTCONE_ARCHIVE`, or else at `LIGHTCONE_CLI`. */
+/*! Tests the installed program in a folder outside the checkout. The program is unpacked from `LIGHTCONE_ARCHIVE` if that is
+ * set; otherwise `LIGHTCONE_CLI` is used.
+ */
 
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
@@ -18,14 +20,14 @@ cpSync(new URL("../../../examples", import.meta.url), folder, { recursive: true 
 if (ARCHIVE) execFileSync("tar", ["-xf", ARCHIVE], { cwd: folder });
 const program = ARCHIVE ? join(folder, process.platform === "win32" ? "lightcone.exe" : "lightcone") : CLI;
 
-/** Runs the program, expects this status, and returns its standard output. */
+/** Runs the program, asserts that it exits with `status`, and returns its standard output. */
 function run(status, ...words) {
   const done = spawnSync(program, words, { cwd: folder, encoding: "utf8" });
   assert.equal(done.status, status, `${words.join(" ")}: ${done.error ?? done.stderr}`);
   return done.stdout;
 }
 
-/** The types of the sections of a 64-bit, little-endian ELF file. */
+/** Returns the section types of a 64-bit, little-endian ELF file. */
 function sectionTypes(elf) {
   const [start, size, length] = [Number(elf.readBigUInt64LE(0x28)), elf.readUInt16LE(0x3a), elf.readUInt16LE(0x3c)];
   return Array.from({ length }, (_, nth) => elf.readUInt32LE(start + nth * size + 4));

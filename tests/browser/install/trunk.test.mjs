@@ -1,4 +1,6 @@
-/*! The page as `trunk serve` serves it at `LIGHTCONE_ORIGIN`. Unlike the other servers, trunk answers a missing file with the page. */
+/*! Tests the page served by `trunk serve` at `LIGHTCONE_ORIGIN`. Unlike the other servers, trunk responds to a request for a
+ * missing file with the page itself.
+ */
 
 import { readFileSync } from "node:fs";
 import { code } from "../editor.mjs";

@@ -7,7 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 const MAX_WAIT = 120_000;
 
-/** The first truthy result of `get`. */
+/** Polls `get` and returns its first truthy result. Throws after `MAX_WAIT` milliseconds. */
 async function until(get, what) {
   for (const end = Date.now() + MAX_WAIT; Date.now() < end; await sleep(250)) {
     const value = await get();

@@ -8,7 +8,7 @@ import { MOUNT, serve } from "../serve.mjs";
 import { skipBeats } from "../waiting.mjs";
 import { openInWebKit } from "./driver.mjs";
 
-/** Runs in the page. Errors from before this call are not seen. */
+/** Runs in the page. Collects errors in `globalThis.problems`. Errors raised before this call are missed. */
 function collectProblems() {
   globalThis.problems = [];
   for (const kind of ["error", "unhandledrejection", "securitypolicyviolation"]) {
@@ -16,7 +16,7 @@ function collectProblems() {
   }
 }
 
-/** Runs in the page: by how many pixels an element's content is too wide. */
+/** Runs in the page. Returns an element's horizontal overflow in pixels. */
 function overflow(selector) {
   const { scrollWidth, clientWidth } = document.querySelector(selector);
   return scrollWidth - clientWidth;
