@@ -1,4 +1,4 @@
-/*! The debugger's wiring and layout: its buttons and keys, the marks in the editor, and that the editor stays in sight. */
+/*! Tests the debugger's buttons, shortcuts and line highlighting, and that the editor stays visible. */
 
 import { readFileSync } from "node:fs";
 import { code } from "./editor.mjs";
@@ -14,10 +14,10 @@ const [, COUNTER] = /^```program\n([^]*?)^```$/m.exec(readFileSync(new URL("../.
 const panel = (page) => page.getByRole("region", { name: "Debugger" });
 /** @param {Page} page @param {RegExp} words */
 const shows = (page, words) => eventually.match(() => panel(page).innerText(), words);
-/** Which of the two branches of `message` are tinted. @param {Page} page */
+/** Returns which of the two branches of `message` are highlighted as executed. @param {Page} page */
 const branches = async (page) => (await code(page).lines("ran")).filter((line) => line === 22 || line === 24);
 
-/** Waits until the picture, the panel and a tinted line are all in the window, and uncovered. @param {Page} page */
+/** Waits until the picture, the panel and an executed line are all visible and unobscured. @param {Page} page */
 async function expectInSight(page) {
   const isAnyOnTop = (elements) =>
     elements.some((element) => {
@@ -69,7 +69,7 @@ for (const viewport of firstUnlessExtended([{ width: 390, height: 844 }, { width
   });
 }
 
-pageTest("an event of the picture tints its branch", { guided: true, hash: "#sandbox" }, async ({ page }) => {
+pageTest("selecting an event in the picture highlights the branch that it executed", { guided: true, hash: "#sandbox" }, async ({ page }) => {
   await code(page).fill(COUNTER);
   await page.getByRole("button", { name: /^Server.*count/ }).waitFor();
   await page.locator(".pic [aria-describedby=picture-says]").focus();
@@ -83,7 +83,7 @@ pageTest("an event of the picture tints its branch", { guided: true, hash: "#san
   await eventually.match(async () => (await page.locator(".cm-line.ran .skipped").allTextContents()).join(""), /^[{ ]*net\.timer\("ask", 50\)/);
 });
 
-pageTest("on a phone, folds bring a far arm and its helper into sight", { guided: true, hash: "#sandbox", viewport: { width: 390, height: 844 } }, async ({ page, expectAccessible }) => {
+pageTest("on a phone, folding makes a distant match arm and its helper visible together", { guided: true, hash: "#sandbox", viewport: { width: 390, height: 844 } }, async ({ page, expectAccessible }) => {
   const filler = "// More\n".repeat(20);
   await code(page).fill(`// nodes: Ada, Bo
 enum Message { Ping }

@@ -1,4 +1,4 @@
-/*! No screen shows anything of the screen before. Here is what only the page keeps; `tests/system/lessons/leftovers.rs` has the model. */
+/*! Tests that no UI state leaks from one screen into the next. `tests/system/lessons/leftovers.rs` covers the model's state. */
 
 import assert from "node:assert/strict";
 import { code } from "./editor.mjs";
@@ -16,14 +16,14 @@ function lists(page, ...names) {
   return eventually.deepEqual(async () => [...new Set((await rows()).map((row) => row.split(" · ")[0]))].sort(), names);
 }
 
-/** Whether the editor shows its marked lines. @param {Page} page */
+/** Returns whether the editor's last marked line is scrolled into view. @param {Page} page */
 const showsMark = (page) =>
   code(page).box.evaluate((box) => {
     const [mark, frame] = [[...box.querySelectorAll(".marked")].at(-1), box.closest(".cm-scroller")].map((it) => it?.getBoundingClientRect());
     return Boolean(mark && frame && mark.top >= frame.top - 1 && mark.bottom <= frame.bottom + 1);
   });
 
-pageTest("the sandbox, a step and the cluster keep nothing of the screen before", { guided: true, hash: "#sandbox", released: ["d223fa9d/constellation"] }, async ({ page }) => {
+pageTest("the sandbox, a lesson step and the cluster show no state from the previous screen", { guided: true, hash: "#sandbox", released: ["d223fa9d/constellation"] }, async ({ page }) => {
   const [verdict, table] = [page.getByRole("status", { name: "What came of the program" }), page.locator(".events:not(.visually-hidden)")];
   await lists(page, "Client", "Server");
   await code(page).fill(`${await code(page).text()}\nfn (`);
@@ -45,7 +45,7 @@ pageTest("the sandbox, a step and the cluster keep nothing of the screen before"
   await button(page, "Start over").click();
   await eventually.doesNotMatch(() => code(page).text(), /mine/);
   await eventually.ok(() => showsMark(page));
-  // Since the reload, no text of the sandbox has run.
+  // The sandbox has not run any program since the reload.
   await go(page, "#sandbox");
   await verdict.getByText("is never closed").waitFor();
   await lists(page);

@@ -1,4 +1,4 @@
-/*! "Make a course": the draft, its link, and its downloads as learners and a grader get them. */
+/*! Tests "Make a course": the draft, its link, and its downloads as learners and graders use them. */
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -24,11 +24,11 @@ const tiles = (page) => page.locator("main a.tile").evaluateAll((all) => all.map
 const format = (page, name) => page.getByRole("button", { name: new RegExp(`^${name}`) });
 const title = (page) => page.getByLabel("The course’s title");
 
-/** Adds files, given as texts by their names. */
+/** Uploads `files`, which maps file names to contents. */
 const add = (page, files) =>
   page.getByLabel(/^Add your own lessons/).setInputFiles(Object.entries(files).map(([name, text]) => ({ name, mimeType: "text/plain", buffer: Buffer.from(text) })));
 
-/** Makes a download, and returns its path. */
+/** Downloads the course in the format `name` and returns the file's path. */
 async function download(page, name) {
   const [file] = await Promise.all([page.waitForEvent("download", { timeout: LONG }), format(page, name).click()]);
   const path = join(folder, file.suggestedFilename());
@@ -36,14 +36,14 @@ async function download(page, name) {
   return path;
 }
 
-/** Adds two lessons and a list that names one of them. Both have a warning, whose report is closed. */
+/** Uploads two lessons and a course list that names one of them, then closes the report of the lessons' warnings. */
 async function addCourse(page) {
   await add(page, { "Übung <1>.md": OWN, "exam.md": OWN.replace("Ours", "Secret"), "course (1).txt": `title: ${TITLE}\r\n[A & B]\r\nÜbung 1.md` });
   await button(dialog(page, "Lesson check"), "Close").last().click();
   await eventually.deepEqual(() => order(page), ["A & B", "Ours </script>"]);
 }
 
-pageTest("ticked lessons are ordered and kept, and their link shows and hands in only them", TEACH, async ({ page, expectAccessible }) => {
+pageTest("selected lessons can be reordered and are saved, and the course link shows and hands in only those lessons", TEACH, async ({ page, expectAccessible }) => {
   await title(page).fill(TITLE);
   for (const name of [/^Paxos/, /^Leases and fencing/, /^Retries and idempotency/]) await page.getByRole("checkbox", { name }).check();
   await button(page, "Move up: Retries and idempotency").click();
@@ -79,7 +79,7 @@ pageTest("Start again asks before it discards the draft", TEACH, async ({ page }
   }
 });
 
-pageTest("a list and own lessons become the SCORM package that the program makes, and its hand-ins are graded", TEACH, async ({ page }) => {
+pageTest("a course list and custom lessons produce the same SCORM package as the CLI, and its hand-ins are graded", TEACH, async ({ page }) => {
   await addCourse(page);
   await eventually.ok(() => format(page, "Link").isDisabled());
   const files = unzipSync(readFileSync(await download(page, "SCORM package")));
@@ -104,7 +104,7 @@ pageTest("a list and own lessons become the SCORM package that the program makes
   assert.doesNotMatch(csv.text, /program:/);
 });
 
-pageTest("a missing lesson blocks the downloads, and a site built without Node says what it cannot make", { ...BLANK, guided: true }, async ({ context, another }) => {
+pageTest("a missing lesson disables the downloads, and a site built without Node marks the unavailable format", { ...BLANK, guided: true }, async ({ context, another }) => {
   const kit = JSON.parse(readFileSync(join(DIST, "pack.json"), "utf8"));
   await context.route(/\/pack\.json/, (route) => route.fulfill({ json: { ...kit, single: null } }));
   const page = await another(TEACH);
@@ -115,7 +115,7 @@ pageTest("a missing lesson blocks the downloads, and a site built without Node s
   await eventually.deepEqual(() => page.locator(".maker-formats button:disabled").allTextContents(), ["One HTML file not available from this site, which was built without Node"]);
 });
 
-if (ALL) pageTest("a course's single file opens on its map, is played, and makes another single file", TEACH, async ({ page, t }) => {
+if (ALL) pageTest("a course's single-file build opens at the course map, plays a lesson and can export another single file", TEACH, async ({ page, t }) => {
   await addCourse(page);
   const first = await openPage({ file: await download(page, "One HTML file"), guided: true });
   t.after(first.close);
@@ -135,7 +135,7 @@ if (ALL) pageTest("a course's single file opens on its map, is played, and makes
   assert.deepEqual([...first.problems, ...second.problems], []);
 });
 
-pageTest("a ready course becomes the draft, replaces own work only after asking, and its link opens", TEACH, async ({ page }) => {
+pageTest("a preset course replaces an edited draft only after confirmation, and its link opens", TEACH, async ({ page }) => {
   await page.getByRole("checkbox", { name: /^Paxos/ }).check();
   page.once("dialog", (asked) => asked.dismiss());
   await button(page, "The project").click();

@@ -1,4 +1,4 @@
-/*! The wiring of the next thing. `tests/system/next.rs` follows the whole path. */
+/*! Tests the UI that leads to the next activity on the learning path. `tests/system/next.rs` follows the whole path. */
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -18,7 +18,7 @@ async function winByHints(page) {
   }
 }
 
-pageTest("the next thing leads from a summary through a puzzle, and a later visit goes on from there", { guided: true, hash: "#thruster/summary" }, async ({ page, another, expectAccessible }) => {
+pageTest("the learning path leads from a summary through a puzzle, and a later visit resumes it", { guided: true, hash: "#thruster/summary" }, async ({ page, another, expectAccessible }) => {
   await page.getByText("You have done 1 of the 21 things").waitFor();
   await eventually.equal(() => button(page, "Hand in").count(), 0);
   await button(page, "Next").click();
@@ -47,13 +47,13 @@ pageTest("the next thing leads from a summary through a puzzle, and a later visi
 
 const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 const go = (page, hash) => page.evaluate((hash) => (location.hash = hash), hash);
-/** The filled buttons, apart from that which plays the picture. */
+/** Locates the visible primary buttons, excluding the stage's play button. */
 const filled = (page) => page.locator(".primary:visible:not(.guided-stage *)");
 
 /** The puzzles of *Going further*, which the test marks as won to save time. */
 const WON = ["deposit", "cache", "vote", "commit"];
 
-/** The path after the dares, as pairs of a kind and an id. Each part is followed by the page on which it ends. */
+/** Returns the learning path after the dares as `[kind, id]` pairs. Each part is followed by its closing page. */
 function path() {
   const lines = read("src/app/next.txt").split("\n").filter((line) => /^(part|puzzle|problem|lesson|lab)\b/.test(line) && !WON.some((id) => line === `puzzle ${id}`));
   const [[, first], ...things] = lines.map((line) => line.split(" "));
@@ -66,7 +66,7 @@ function path() {
   });
 }
 
-pageTest("the one filled button leads along the whole path, and the ending marks the first answers", { guided: true, hash: "#course", viewport: { width: 1366, height: 657 } }, async ({ page, expectAccessible }) => {
+pageTest("a single primary button leads along the whole learning path, and the ending grades the first answers", { guided: true, hash: "#course", viewport: { width: 1366, height: 657 } }, async ({ page, expectAccessible }) => {
   const press = async (where) => {
     await eventually.equal(() => filled(page).count(), 1, where);
     await filled(page).click();
@@ -78,7 +78,7 @@ pageTest("the one filled button leads along the whole path, and the ending marks
     const hash = { lesson: `#${id}/`, puzzle: `#step/${id}`, problem: `#practice/${id}/`, course: `#course/${id}`, lab: "#home/debris" }[kind];
     await eventually.ok(() => new URL(page.url()).hash.startsWith(hash), `the button leads to ${hash}`);
     if (id === ENDING) {
-      // The first question gets a wrong answer.
+      // Answer the first question incorrectly and the rest correctly.
       for (const [nth, step] of read(`www/lessons/${id}.md`).split(/^## /m).slice(1).entries()) {
         await page.waitForURL(new RegExp(`/${/\{#([\w-]+)\}/.exec(step)[1]}$`));
         const answers = step.replace(/^```[^]*?^```$/gm, "").match(/^- .*/gm);
@@ -113,13 +113,13 @@ pageTest("the one filled button leads along the whole path, and the ending marks
       await press(id);
     } else {
       if (kind === "puzzle") await winByHints(page);
-      // A puzzle's filled button leads to its next round first, and that of a problem checks the answer.
+      // Use "Up next", because the primary button starts a puzzle's next round or checks a problem's answer.
       await upNext.click();
     }
   }
 });
 
-pageTest("the ending's address asks its questions first, and a learner with a lesson done gets Continue", { guided: true, hash: "#gossip/summary" }, async ({ page }) => {
+pageTest("the ending's URL redirects to its unanswered questions, and Continue is offered after a completed lesson", { guided: true, hash: "#gossip/summary" }, async ({ page }) => {
   await page.locator(".how-far").waitFor({ state: "attached" });
   await go(page, "#home");
   await page.getByText(/^Up next: .*, a puzzle/).waitFor();

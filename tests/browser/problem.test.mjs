@@ -1,4 +1,4 @@
-/*! Problems and puzzles for teachers: as steps of lessons, for each learner, on sheets, and made from a figure. */
+/*! Tests the problems and puzzles that teachers assign: as lesson steps, personalised, printed, or created from a figure. */
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -46,7 +46,7 @@ pageTest("the problems of crossed-letters are solved by taps and drags", at("#cr
 
 const SET = { ...at("#practice-lamport", ".problem-who"), query: "?title=Week+9&lessons=practice-lamport,practice-lamport-set-2" };
 
-pageTest("a personal problem waits for a name, keeps half an answer, solves a sibling for free, and finds its name again", SET, async ({ page, expectAccessible }) => {
+pageTest("a personalised problem asks for a name, saves a partial answer, shows a solved example without penalty, and can revert a name change", SET, async ({ page, expectAccessible }) => {
   const [evidence, stamps] = /run for=\w+ is=(\S+)/.exec(readFileSync(new URL("../golden/personal-problems.txt", import.meta.url), "utf8"));
   await page.locator(".problem-who input").first().fill("Ada Lovelace");
   await button(page, "Show my problem").click();
@@ -63,7 +63,7 @@ pageTest("a personal problem waits for a name, keeps half an answer, solves a si
   await eventually.equal(() => field.inputValue(), "");
   await page.locator(".back").click();
   await eventually.equal(() => field.inputValue(), "9");
-  // As in a new tab.
+  // Clear the session storage to simulate a new tab.
   await page.evaluate(() => sessionStorage.clear());
   await page.reload();
   await eventually.equal(() => field.inputValue(), "9");
@@ -92,7 +92,7 @@ pageTest("a personal problem waits for a name, keeps half an answer, solves a si
   await page.getByRole("main").getByText("Your points: 0 of 6").waitFor();
 });
 
-/** Runs in a page: how many arrows pass under a stamp's box. @param {Element[]} figures */
+/** Runs in the page. Counts the arrows that pass under a timestamp's box. @param {Element[]} figures */
 function hiddenArrows(figures) {
   const isHidden = (/** @type {SVGGeometryElement} */ line) => {
     const boxes = [...line.ownerSVGElement.querySelectorAll(".stamp rect")].map((box) => /** @type {SVGGraphicsElement} */ (box).getBBox());
@@ -103,7 +103,7 @@ function hiddenArrows(figures) {
   return lines.length > 0 && figures[0].querySelector(".stamp rect") ? lines.filter(isHidden).length : NaN;
 }
 
-pageTest("a problem set is offered for a course, again as a further set, and prints in variants with their keys", at("#teach", ".maker-formats"), async ({ page }) => {
+pageTest("a problem set can be added to a course with a set number, and prints in variants with answer keys", at("#teach", ".maker-formats"), async ({ page }) => {
   await page.getByRole("checkbox", { name: /^Problems: vector clocks/ }).check();
   await page.getByLabel("Set of Problems: vector clocks").selectOption("Set 2");
   await page.locator(".maker-formats button").first().click();
@@ -137,7 +137,7 @@ pageTest("a figure becomes a lesson file, which opens as a problem", at("#draw",
   await page.locator(".step-problem").getByRole("textbox", { name: /^Vector of/ }).first().waitFor();
 });
 
-pageTest("a lecture asks for no name, and shows the key before the next problem", at("#practice-arrows/small/show"), async ({ page }) => {
+pageTest("lecture mode asks for no name, and shows the solution before the next problem", at("#practice-arrows/small/show"), async ({ page }) => {
   await page.keyboard.press("PageDown");
   await page.locator(".problem.is-right .arrow").first().waitFor();
   await page.keyboard.press("PageDown");
@@ -147,7 +147,7 @@ pageTest("a lecture asks for no name, and shows the key before the next problem"
 
 const PUZZLES = { ...at("#puzzles-messages", ".game-target"), query: "?title=Week+9&lessons=puzzles-messages" };
 
-pageTest("a puzzle keeps half a game, warns before a hint, and its moves are graded and printed", PUZZLES, async ({ page, expectAccessible }) => {
+pageTest("a puzzle saves an unfinished game and warns before a hint, and can be graded and printed", PUZZLES, async ({ page, expectAccessible }) => {
   /** @param {string} moves */
   const play = async (moves) => {
     for (const move of moves.split("-")) await page.locator(`[data-move="${move}"][aria-disabled="false"]`).click();
@@ -170,10 +170,10 @@ pageTest("a puzzle keeps half a game, warns before a hint, and its moves are gra
   await page.getByText("You found it.").waitFor();
   await page.locator(".next.primary").waitFor();
 
-  // The hint is remembered, like the move before it.
+  // Both the use of a hint and the move played must survive a reload.
   await page.locator(".steps button").nth(2).click();
   await page.getByRole("heading", { name: /pay twice/ }).waitFor();
-  // It ends the healthy run.
+  // Skip the introductory fault-free run.
   await page.locator(".game-bar .primary").click();
   await button(page, "Hint").click();
   await button(page, "Show the hint").click();
@@ -197,7 +197,7 @@ pageTest("a puzzle keeps half a game, warns before a hint, and its moves are gra
   await sheet.locator("form input").first().fill("Ada");
   const { text } = await saved(sheet.locator("form button"));
   assert.match(text, /oven\+ run moves=d0\.1\.1-d0\.1\.0\n- chat\n- twice\+ shown\n/);
-  // A program that this page has not run yet.
+  // Forge a win for a puzzle whose program this page has not run yet.
   const forged = text.replace("- door", "- door+ run moves=");
   await sheet.getByLabel(/^Choose hand-ins/).setInputFiles({ name: "ada.hand-in.txt", mimeType: "text/plain", buffer: Buffer.from(forged) });
   await eventually.match(() => sheet.textContent(), /oven: passed.*twice: the solution was shown.*door: the run does not reach the goal/);
@@ -207,7 +207,7 @@ pageTest("a puzzle keeps half a game, warns before a hint, and its moves are gra
   await page.locator(".paper-bar button:enabled").waitFor();
 });
 
-pageTest("single puzzles are set, played round by round, handed in and graded", at("#teach", ".maker-formats"), async ({ page }) => {
+pageTest("individual puzzles are assigned, played round by round, handed in and graded", at("#teach", ".maker-formats"), async ({ page }) => {
   await button(page, "Puzzles").click();
   await eventually.ok(async () => (await page.getByLabel("How far: The oven").boundingBox()).y < 500);
   await page.getByLabel("How far: The oven").selectOption("Fix it by slots");
@@ -223,7 +223,7 @@ pageTest("single puzzles are set, played round by round, handed in and graded", 
   for (const name of ["leave", "highest", "Let the network try"]) await button(page, name).click();
   await page.getByText("No run breaks it.").waitFor();
 
-  // Hints in its first two rounds leave the point of the third.
+  // Using hints in the first two rounds does not forfeit the third round's point.
   await restore(page, "lightcone-hand-in 1\nname Ada\nlesson puzzle-deposit-write\n- break+ shown\n- patch+ shown\n- >write\nend\n");
   await page.keyboard.press("Escape");
   await page.evaluate(() => (location.hash = "#puzzle-deposit-write/write"));
@@ -244,7 +244,7 @@ pageTest("single puzzles are set, played round by round, handed in and graded", 
 
 const PHONE = { viewport: { width: 390, height: 844 }, touch: true };
 
-pageTest("on a phone Next is in sight after a win, and a double tap keeps the cure", { ...at("#puzzle-oven-break", ".game-picture"), ...PHONE }, async ({ page }) => {
+pageTest("on a phone Next is visible after a win, and a double tap does not change the chosen fix", { ...at("#puzzle-oven-break", ".game-picture"), ...PHONE }, async ({ page }) => {
   const next = page.locator(".onward .primary");
   for (const lesson of ["#puzzle-oven-break", "#puzzle-oven-fix"]) {
     await page.evaluate((lesson) => (location.hash = lesson), lesson);
@@ -254,7 +254,7 @@ pageTest("on a phone Next is in sight after a win, and a double tap keeps the cu
   }
   await next.tap();
   for (const name of ["leave", "highest"]) await button(page, name).tap();
-  // Both clicks have one place, as when the slot has moved under the finger.
+  // Both clicks have the same coordinates, as when a slot moves under the finger during a double tap.
   await button(page, "Let the network try").evaluate(async (first) => {
     const [one, two] = [1, 2].map(() => new MouseEvent("click", { bubbles: true, detail: 1, clientX: 99, clientY: 700 }));
     first.dispatchEvent(one);

@@ -1,4 +1,4 @@
-/*! `lightcone serve --lessons` with the built page. On a release, this is under its content policy. */
+/*! Tests live reload in `lightcone serve --lessons`. With a release build, the page's Content Security Policy applies. */
 
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -8,7 +8,7 @@ import { test } from "node:test";
 import { ALL, CLI, DIST, openPage } from "./harness.mjs";
 import { startServing } from "./program.mjs";
 
-test("a saved lesson shows without a click, at the step that was open", async (t) => {
+test("saving a lesson reloads it automatically at the current step", async (t) => {
   const folder = mkdtempSync(join(tmpdir(), "lightcone-lessons-"));
   t.after(() => rmSync(folder, { recursive: true }));
   const lesson = readFileSync(join(DIST, "lessons/crossed-letters.md"), "utf8");

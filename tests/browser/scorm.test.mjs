@@ -1,4 +1,4 @@
-/*! The SCORM package in a platform whose runtime is `scorm-again`: what it reports, and resuming in another browser. */
+/*! Tests the SCORM package against the `scorm-again` runtime: the data it reports, and resuming in another browser. */
 
 import assert from "node:assert/strict";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -83,7 +83,7 @@ async function attend(profile, id, record = { core: {} }, launchPage = LAUNCH) {
     launcher,
     course: page.frames()[2],
     reported: (holds, what) => until(async () => holds((await committed()) ?? { core: { score: {} } }), what, LONG),
-    /** Waits until the lessons are counted, and two more reports were made. */
+    /** Waits for two more reports that include scores, which are available once the lessons have been counted. */
     async settled() {
       await launcher.locator("iframe").evaluate((frame) => new Promise((done) => {
         const { lightconeLms: lms } = frame;
@@ -108,7 +108,7 @@ async function attend(profile, id, record = { core: {} }, launchPage = LAUNCH) {
 
 const scoreOf = (points) => ({ core }) => core.score.raw !== "" && Math.abs(core.score.raw - (100 * points) / POINTS) < 0.01;
 
-test("progress, score and place are reported, resumed in another browser, and kept from the next learner", async () => {
+test("progress, score and location are reported, resume in another browser, and do not leak to the next learner", async () => {
   const profile = await newProfile();
   const first = await attend(profile, "ada");
   await first.course.locator("a.topic[href='#thruster']").click();
@@ -156,7 +156,7 @@ test("the whole course is completed, and resumed from 4,096 characters", async (
   assert.ok(record.suspend_data.length <= 4096);
   assert.equal(record.core.lesson_status, "completed");
 
-  // Without the stored score, so that it must follow from the resumed progress.
+  // Omit the stored score, so that it has to be recomputed from the resumed progress.
   const second = await attend(await newProfile(), "ada", { core: { lesson_location: "#course" }, suspend_data: record.suspend_data });
   await second.reported(scoreOf(POINTS), "all points again");
   await eventually.equal(() => second.course.locator("a.topic[data-passed]").count(), WHOLE_COURSE.match(/^lesson /gm).length);
@@ -173,7 +173,7 @@ test("a lesson that was finished in an earlier edition stays completed when it i
   assert.deepEqual(Object.values(objectives).map(({ status }) => status), ["completed", "completed"]);
 });
 
-test("lessons that were added cost neither full marks nor completion, also when one is begun", async () => {
+test("newly added lessons do not reduce full marks or undo completion, even after one is started", async () => {
   const released = readFileSync(source("../released/data/9f2a4489/whole-course.suspend-data.txt"), "utf8").trim();
   const work = String(inflateRawSync(Buffer.from(released, "base64url"))).replace("which-first+ answer 3", "which-first! answer 1");
   const session = await attend(await newProfile(), "ada", { core: {}, suspend_data: deflateRawSync(work, { level: 9 }).toString("base64url") });
@@ -189,7 +189,7 @@ const AT_QUESTION = { core: { lesson_location: "#homework/ready" } };
 const result = ({ core }) => [core.lesson_status, core.score.raw];
 const hasScore = (score) => ({ core }) => core.score.raw === score;
 
-/** The record of a session in which the learner gives this answer. */
+/** Runs a session in which the learner chooses the answer `words`, and returns the platform's record. */
 async function answered(profile, words, record = AT_QUESTION) {
   const session = await attend(profile, "ada", record, WEEK_1);
   await answer(session.course, words);
@@ -205,7 +205,7 @@ test("a first answer stays in the record when the learner corrects it in another
   assert.match(handIn, /^- >ready\+ answer 1 first 2$/m);
 });
 
-/** The result of a session in which the learner does nothing, and its notices. */
+/** Runs a session in which the learner does nothing. Returns the status, the score and the ids of any notices. */
 async function opened(profile, record, launchPage = WEEK_1) {
   const session = await attend(profile, "ada", record, launchPage);
   await session.settled();
@@ -213,7 +213,7 @@ async function opened(profile, record, launchPage = WEEK_1) {
   return [...result(await session.leave()), ...notices];
 }
 
-/** Accepts the offer of the browser's work, which must earn the point. */
+/** Accepts the offer to restore locally stored work, waits for full marks, and returns the platform's record. */
 async function restored(profile, record) {
   const session = await attend(profile, "ada", record, WEEK_1);
   await session.launcher.getByRole("button", { name: "Restore it" }).click({ timeout: LONG });
@@ -221,7 +221,7 @@ async function restored(profile, record) {
   return session.leave();
 }
 
-test("work stays with its package and attempt, and a deleted attempt is only offered", async () => {
+test("work is scoped to its package and attempt, and a deleted attempt is restored only on request", async () => {
   const profile = await newProfile();
   const record = await answered(profile, "Quite so");
   assert.deepEqual(result(record), ["completed", "100"]);
@@ -231,7 +231,7 @@ test("work stays with its package and attempt, and a deleted attempt is only off
   assert.deepEqual(await opened(profile, await restored(profile, AT_QUESTION)), ["completed", "100"]);
 });
 
-test("a wrong answer completes nothing, and a correction in review mode is told, kept and offered", async () => {
+test("a wrong answer does not complete the course, and review mode warns, saves a correction locally and offers it later", async () => {
   const profile = await newProfile();
   const wrong = await answered(profile, "Not at all");
   assert.deepEqual(result(wrong), ["incomplete", "0"]);
@@ -240,7 +240,7 @@ test("a wrong answer completes nothing, and a correction in review mode is told,
   await answer(review.course, "Quite so");
   await review.settled();
   assert.equal(await review.leave(), undefined);
-  // Twice, since the first launch replaces the browser's work by the record.
+  // Launch twice, because the first launch replaces the locally stored work with the platform's record.
   assert.deepEqual(await opened(profile, wrong), ["incomplete", "0", "unsent"]);
   assert.deepEqual(await opened(profile, wrong), ["incomplete", "0", "unsent"]);
   assert.deepEqual(result(await restored(profile, wrong)), ["completed", "100"]);
@@ -257,7 +257,7 @@ test("a reload of the course's frame keeps the session's work", async () => {
   assert.deepEqual([await session.notices(), result(await session.leave())], [[], ["completed", "100"]]);
 });
 
-test("a record without an attempt resumes whole, and work stored without one is only offered", async () => {
+test("a record without an attempt id resumes fully, and local work without one is restored only on request", async () => {
   const handIn = "lightcone-hand-in 1\nname Ada\nlesson homework\n- >ready+ answer 1\nprogram lamport\ndraft\n| // mine\nend\n";
   const session = await attend(await newProfile(), "ada", { core: {}, suspend_data: deflateRawSync(handIn).toString("base64url") }, WEEK_1);
   await session.reported(hasScore("100"), "the point");
@@ -275,7 +275,7 @@ test("a record without an attempt resumes whole, and work stored without one is 
   await restored(profile, AT_QUESTION);
 });
 
-test("an unreadable record is left alone, and a lesson that does not load is told", async () => {
+test("an unreadable record is not overwritten, and a lesson that fails to load is reported", async () => {
   const damaged = { core: { lesson_status: "incomplete", score: { raw: "80" } }, suspend_data: "cut off" };
   assert.deepEqual(await opened(await newProfile(), damaged), ["incomplete", "80", "unreadable"]);
   const session = await attend(await newProfile(), "ada", AT_QUESTION, FAULTY);

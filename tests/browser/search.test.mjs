@@ -1,4 +1,4 @@
-/*! The search of the course's map: what it finds, what it quotes, and where it leads. */
+/*! Tests the search on the course map: its results, excerpts and links. */
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -11,20 +11,20 @@ const MAP = { guided: true, hash: "#course", waitFor: ".module", viewport: { wid
 /** @param {string} name */
 const text = (name) => readFileSync(join(DIST, name), "utf8");
 
-/** Each line of `search.txt`: the results of which one must be among the first two, and its queries. */
+/** The queries in `search.txt`. For each, one of `places` must be among the first two results. */
 const EXPECTED = readFileSync(new URL("search.txt", import.meta.url), "utf8").split("\n").filter((line) => /^\w/.test(line)).flatMap((line) => {
   const [places, queries] = line.split(/: (.*)/);
   return queries.split(" | ").map((query) => ({ query, places: places.split(" ") }));
 });
 
-/** Each form and synonym of the glossary, with its term and the places that it names. */
+/** Every word form and synonym in the glossary, with its main term and the locations that its entry refers to. */
 const NAMES = text("glossary.md").split(/^- (?=\*)/m).slice(1).flatMap((entry) => {
   const row = (pattern) => pattern.exec(entry)?.[1].replaceAll("*", "").split(", ") ?? [];
   const [forms, places] = [row(/^(.*?): /), row(/- See: (.*)/)];
   return [...forms, ...row(/- Also: (.*)/)].map((name) => ({ name, term: forms[0], places }));
 });
 
-/** Only a released edition of a lesson has this term. */
+/** A glossary term that appears only in an earlier edition of a lesson. */
 const UNTAUGHT = "fractured read";
 
 /** Types a query, and waits until all lessons are searched. */
@@ -33,7 +33,7 @@ async function search(page, query) {
   await page.locator("course-search").getByText(/^(Results: \d+\.|Nothing was found\..*name for it\.)( The course.*)?$/).waitFor();
 }
 
-/** What the page shows for each query. */
+/** Returns the definitions, links and text that the page shows for each query. */
 const results = (page, queries) =>
   page.locator("course-search").evaluate((element, queries) => {
     const links = (within, selector) => [...within.querySelectorAll(selector)].map((link) => link.getAttribute("href").slice(1));
@@ -45,7 +45,7 @@ const results = (page, queries) =>
     });
   }, queries);
 
-pageTest("every name in the glossary finds its definition and where it is taught, and the source texts' terms their lessons", MAP, async ({ page }) => {
+pageTest("every glossary name finds its definition and lesson, and each query in search.txt finds an expected result", MAP, async ({ page }) => {
   await search(page, "clock");
   const failed = [];
   assert.ok(NAMES.length > 500 && EXPECTED.length > 150);
@@ -70,7 +70,7 @@ pageTest("every name in the glossary finds its definition and where it is taught
   assert.deepEqual([all, ofExam, kind].map((found) => practice(found).length), [12, 1, 1]);
 });
 
-pageTest("a result quotes no answer, opens its step, and is there again after Back", MAP, async ({ page, expectAccessible }) => {
+pageTest("a result does not reveal answers, opens its step, and is restored by Back", MAP, async ({ page, expectAccessible }) => {
   await search(page, "2PC blocking");
   await expectAccessible();
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
@@ -95,7 +95,7 @@ pageTest("a result quotes no answer, opens its step, and is there again after Ba
   await eventually.equal(() => page.locator("course-search").isVisible(), false);
 });
 
-pageTest("a dropped lesson is searched, and its text stays text", MAP, async ({ page }) => {
+pageTest("a dropped lesson is searchable, and its HTML is escaped", MAP, async ({ page }) => {
   const lesson = "# Mine\n\nscene: thruster\n\n## Who <img src=x> waits?\n\nThe quokkas do.\n\n```run\nuntil: 1 s\n```\n";
   await page.evaluate((lesson) => localStorage.setItem("lightcone-own-lesson-mine", lesson), lesson);
   await page.reload();
@@ -104,7 +104,7 @@ pageTest("a dropped lesson is searched, and its text stays text", MAP, async ({ 
   assert.equal(await page.getByRole("link", { name: "Step 1 Who <img src=x> waits?" }).getAttribute("href"), "#mine/1");
 });
 
-pageTest("the script is asked for again after a failure, and opens with its packages' licences", { ...MAP, expectProblems: true }, async ({ page, context }) => {
+pageTest("the search script is requested again after a failure, and starts with its dependencies' licences", { ...MAP, expectProblems: true }, async ({ page, context }) => {
   await context.route("**/search.js*", (route) => route.abort(), { times: 1 });
   await page.getByRole("searchbox").fill("leas");
   await page.getByText(/^The search could not be loaded/).waitFor();
