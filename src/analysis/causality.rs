@@ -74,7 +74,7 @@ use rows::{Head, Rows};
 /// ```
 #[derive(Clone, Debug)]
 pub struct Causality {
-    places: Column<Place>,
+    places: Column<EventPosition>,
     lanes: Vec<Lane>,
     /// The vector timestamp of each node's latest event, concatenated in node order.
     latest: Vec<u32>,
@@ -88,7 +88,7 @@ pub struct Causality {
 
 /// The position of an event on its node. The field order keeps the size at 12 bytes.
 #[derive(Clone, Copy, Debug, Default)]
-struct Place {
+struct EventPosition {
     /// The one-based position of the event among those of its node.
     own: u32,
     /// The number of vector rows stored for the node, up to and including this event.
@@ -316,7 +316,7 @@ impl Causality {
         self.places.memory() + lanes + self.latest.capacity() * size_of::<u32>()
     }
 
-    fn place(&self, event: EventId) -> Option<Place> {
+    fn place(&self, event: EventId) -> Option<EventPosition> {
         (event.index() < self.places.len()).then(|| self.places.get(event.index()))
     }
 
@@ -332,22 +332,22 @@ impl Causality {
     }
 
     /// Returns the metadata of the latest row at or before an event, or all zeros if there is none.
-    fn head(&self, place: Place) -> Head {
+    fn head(&self, place: EventPosition) -> Head {
         self.lanes[usize::from(place.node)].rows.head(place.rows)
     }
 
-    fn height(&self, place: Place) -> u32 {
+    fn height(&self, place: EventPosition) -> u32 {
         let head = self.head(place);
         head.height + (place.own - head.own)
     }
 
     /// Returns whether `of`, an event on another node, is in the causal past of `event`.
     #[inline]
-    fn knows(&self, event: Place, of: Place) -> bool {
+    fn knows(&self, event: EventPosition, of: EventPosition) -> bool {
         self.lanes[usize::from(event.node)].rows.reaches(event.rows, of.node.into(), of.own)
     }
 
-    fn fill(&self, place: Place, counts: &mut [u32]) {
+    fn fill(&self, place: EventPosition, counts: &mut [u32]) {
         let node = usize::from(place.node);
         self.lanes[node].rows.fill(place.rows, counts);
         counts[node] = place.own;
@@ -366,12 +366,12 @@ impl Causality {
         }
         let lane = &mut self.lanes[n];
         lane.events.push(event.0);
-        self.places.push(Place { own, rows: lane.rows.len(), node: node.0 });
+        self.places.push(EventPosition { own, rows: lane.rows.len(), node: node.0 });
     }
 
     /// Merges the vector of the send `sent` into event `own` of node `n`, and stores a new row if that adds
     /// information.
-    fn hear_of(&mut self, n: usize, own: u32, sent: Place) {
+    fn hear_of(&mut self, n: usize, own: u32, sent: EventPosition) {
         let nodes = self.nodes();
         // A node that already knows of the send also knows of all its causes.
         if self.latest[n * nodes + usize::from(sent.node)] >= sent.own {

@@ -12,15 +12,15 @@ use lightcone_engine::clocks::{Hybrid, Lamport, LogicalClock, Vector};
 use lightcone_engine::sim::{EventKind, Trace};
 
 use crate::EventStamps;
-use crate::stamps::OwnClocks;
+use crate::stamps::CustomClocks;
 
 /// One instance of the clock `C` per node, and the timestamps of the messages in flight.
-struct Ensemble<C: LogicalClock> {
+struct NodeClocks<C: LogicalClock> {
     clocks: Vec<C>,
     carried: BTreeMap<MessageId, C::Stamp>,
 }
 
-impl<C: LogicalClock> Ensemble<C> {
+impl<C: LogicalClock> NodeClocks<C> {
     fn new(trace: &Trace) -> Self {
         let clocks =
             lightcone_engine::base::NodeId::first(trace.nodes()).map(|node| C::new(node, trace.nodes()));
@@ -28,7 +28,7 @@ impl<C: LogicalClock> Ensemble<C> {
     }
 
     /// Advances the clock of the event's node, and returns the event's timestamp.
-    fn stamp(&mut self, trace: &Trace, event: EventId, passages: &Passages) -> C::Stamp {
+    fn stamp(&mut self, trace: &Trace, event: EventId, passages: &MessageCursor) -> C::Stamp {
         let wall = trace.wall(event);
         let carried = &mut self.carried;
         let mut seen = passages.received.iter().filter_map(|&(message, is_last)| match is_last {
@@ -52,7 +52,7 @@ impl<C: LogicalClock> Ensemble<C> {
 }
 
 /// A cursor over a trace that lists the messages which the current event receives and sends.
-struct Passages {
+struct MessageCursor {
     /// The last receive event of each message, or `None` if it was never received.
     last_receive: Vec<Option<EventId>>,
     /// The index of the first message that has not been visited.
@@ -63,7 +63,7 @@ struct Passages {
     sent: Vec<MessageId>,
 }
 
-impl Passages {
+impl MessageCursor {
     fn of(trace: &Trace) -> Self {
         let mut last_receive = vec![None; trace.messages()];
         for event in trace.events().filter(|&event| trace.kind(event) == EventKind::Receive) {
@@ -110,7 +110,7 @@ impl Passages {
 /// }
 /// ```
 pub fn run<C: LogicalClock>(trace: &Trace) -> impl Iterator<Item = C::Stamp> {
-    let (mut passages, mut clocks) = (Passages::of(trace), Ensemble::<C>::new(trace));
+    let (mut passages, mut clocks) = (MessageCursor::of(trace), NodeClocks::<C>::new(trace));
     trace.events().map(move |event| {
         passages.turn_to(trace, event);
         clocks.stamp(trace, event, &passages)
@@ -120,7 +120,7 @@ pub fn run<C: LogicalClock>(trace: &Trace) -> impl Iterator<Item = C::Stamp> {
 /// Runs every clock over a trace, and yields each event's timestamps in order.
 pub fn run_all(trace: &Trace) -> impl Iterator<Item = EventStamps> + '_ {
     let logical = run::<Lamport>(trace).zip(run::<Vector>(trace)).zip(run::<Hybrid>(trace));
-    let mut own = OwnClocks::default();
+    let mut own = CustomClocks::default();
     trace.events().zip(logical).map(move |(event, ((lamport, vector), hybrid))| {
         own.append(trace, event);
         EventStamps {
@@ -139,7 +139,7 @@ pub fn run_all(trace: &Trace) -> impl Iterator<Item = EventStamps> + '_ {
 /// Calls `see(cause, effect)` for every direct causal edge of a trace, in order of the effects. Each argument
 /// is an event with all its timestamps.
 pub fn each_arrow(trace: &Trace, mut see: impl FnMut((EventId, &EventStamps), (EventId, &EventStamps))) {
-    let mut passages = Passages::of(trace);
+    let mut passages = MessageCursor::of(trace);
     let mut latest: Vec<Option<(EventId, EventStamps)>> = vec![None; trace.nodes()];
     let mut carried: BTreeMap<MessageId, (EventId, EventStamps)> = BTreeMap::new();
     for (event, stamps) in trace.events().zip(run_all(trace)) {

@@ -29,7 +29,7 @@ use lightcone_engine::sim::{EventKind, MessageState, Trace};
 use lightcone_words::say;
 
 use crate::{Causality, Relation};
-use hunt::Hunt;
+use hunt::PatternSearch;
 
 /// The maximum number of events in a pattern. A multicast counts once per message.
 const MAX_ROLES: usize = 16;
@@ -58,13 +58,13 @@ pub struct Pattern {
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Role {
     lane: usize,
-    what: What,
+    what: EventMatcher,
     /// The text that the matched event's label must contain, in lower case.
     text: String,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum What {
+enum EventMatcher {
     Any,
     Kind(EventKind),
     Send(usize),
@@ -120,7 +120,7 @@ impl Pattern {
             let is_lost = shape.state(message) == MessageState::Lost;
             (shape.sender(message).index(), shape.receiver(message).index(), is_lost)
         });
-        let mut parts: Vec<(EventId, What)> = Vec::new();
+        let mut parts: Vec<(EventId, EventMatcher)> = Vec::new();
         for event in shape.events() {
             let whats = parts_of(shape, event);
             parts.extend(whats.into_iter().map(|what| (event, what)));
@@ -136,12 +136,12 @@ impl Pattern {
         }
         let causality = Causality::of(shape);
         let relation = |a: EventId, b: EventId| (a != b).then(|| causality.relation(a, b));
-        let row = |a: &(EventId, What)| parts.iter().map(|b| relation(a.0, b.0)).collect();
-        let role = |(event, what): &(EventId, What)| Role {
+        let row = |a: &(EventId, EventMatcher)| parts.iter().map(|b| relation(a.0, b.0)).collect();
+        let role = |(event, what): &(EventId, EventMatcher)| Role {
             lane: shape.node(*event).index(),
             what: *what,
             // Ignore a receive's label: in the pattern it repeats the send's, but in a log it may differ.
-            text: if matches!(what, What::Receive(_)) {
+            text: if matches!(what, EventMatcher::Receive(_)) {
                 String::new()
             } else {
                 shape.label(*event).to_lowercase()
@@ -160,7 +160,7 @@ impl Pattern {
 
     /// Finds the matches in a trace.
     pub fn find(&self, trace: &Trace, causality: &Causality) -> Matches {
-        Hunt::new(self, trace, causality).run(MAX_STEPS)
+        PatternSearch::new(self, trace, causality).run(MAX_STEPS)
     }
 
     /// Chooses the order in which roles are matched. It prefers the other ends of matched messages, then
@@ -170,8 +170,8 @@ impl Pattern {
         while order.len() < self.roles.len() {
             let rest = || (0..self.roles.len()).filter(|role| !order.contains(role));
             let message = |role: &usize| match self.roles[*role].what {
-                What::Send(message) | What::Receive(message) => Some(message),
-                What::Any | What::Kind(_) => None,
+                EventMatcher::Send(message) | EventMatcher::Receive(message) => Some(message),
+                EventMatcher::Any | EventMatcher::Kind(_) => None,
             };
             let is_end = |role: &usize| {
                 message(role).is_some_and(|own| order.iter().any(|known| message(known) == Some(own)))
@@ -191,7 +191,7 @@ impl Pattern {
         a.lane == b.lane
             && matches!(
                 (a.what, b.what),
-                (What::Receive(_), What::Receive(_) | What::Send(_)) | (What::Send(_), What::Send(_))
+                (EventMatcher::Receive(_), EventMatcher::Receive(_) | EventMatcher::Send(_)) | (EventMatcher::Send(_), EventMatcher::Send(_))
             )
     }
 
@@ -208,17 +208,17 @@ impl Pattern {
 
 /// Returns the pattern elements for an event: one per message that it receives or sends, or a single one if
 /// there is none.
-fn parts_of(trace: &Trace, event: EventId) -> Vec<What> {
+fn parts_of(trace: &Trace, event: EventId) -> Vec<EventMatcher> {
     let received = trace.message(event).filter(|_| trace.kind(event) == EventKind::Receive);
     let received =
-        received.into_iter().chain(trace.more_received(event)).map(|message| What::Receive(message.index()));
+        received.into_iter().chain(trace.more_received(event)).map(|message| EventMatcher::Receive(message.index()));
     let sent = trace.message_ids().filter(|message| trace.sent(*message) == Some(event));
-    let mut parts: Vec<What> =
-        received.chain(sent.map(|message: MessageId| What::Send(message.index()))).collect();
+    let mut parts: Vec<EventMatcher> =
+        received.chain(sent.map(|message: MessageId| EventMatcher::Send(message.index()))).collect();
     if parts.is_empty() {
         parts.push(match trace.kind(event) {
-            EventKind::Local => What::Any,
-            kind => What::Kind(kind),
+            EventKind::Local => EventMatcher::Any,
+            kind => EventMatcher::Kind(kind),
         });
     }
     parts

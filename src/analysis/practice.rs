@@ -30,7 +30,7 @@ pub use self::cut::mark_verdict;
 pub use self::delivery::Order;
 use self::figure::Figure;
 pub use self::history::{Operation, Written, has_times, is_sequential_order};
-pub use self::mistake::{Marking, Mistake, Row, Slip};
+pub use self::mistake::{GradeResult, Mistake, Row, MistakeKind};
 pub use self::raft_logs::{MAX_SERVERS, log_part};
 pub use self::relation::{Side, explain_concurrent, is_misleading};
 pub use self::snapshot::{is_marker, recorded_cut};
@@ -346,7 +346,7 @@ impl Problem {
     ///
     /// # Errors
     /// Returns the first mistake.
-    pub fn mark(&self, answer: &Answer) -> Marking {
+    pub fn mark(&self, answer: &Answer) -> GradeResult {
         let figure = Figure::of(&self.run);
         match (&self.task, Some(answer).filter(|answer| self.fits(answer))) {
             (Task::Lamport, Some(Answer::Stamps(typed))) => stamps::mark(&figure, Clock::Lamport, typed),

@@ -24,9 +24,9 @@ use serde::Serialize;
 
 /// A test program that only executes the script's commands.
 #[derive(Clone, Serialize)]
-struct Puppet;
+struct ScriptedNode;
 
-impl Program for Puppet {
+impl Program for ScriptedNode {
     fn message(&mut self, _: NodeId, _: &Incoming<'_>, _: &mut Context<'_>) {}
 
     fn order(&mut self, order: &Order, cx: &mut Context<'_>) {
@@ -86,7 +86,7 @@ pub(crate) fn engine(nodes: usize, ahead_ms: &[i64], text: &str) -> Engine {
     Engine::new(Arc::new(Setup {
         nodes: NodeId::first(nodes).map(spec).collect(),
         topology: Topology::mesh(nodes, Duration::millis(10)),
-        spawn: Arc::new(|_| Box::new(Puppet)),
+        spawn: Arc::new(|_| Box::new(ScriptedNode)),
         script,
         seed: Seed(1),
         faults: Vec::new(),

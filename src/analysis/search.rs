@@ -43,12 +43,12 @@ use crate::shapes::{Shape, Shapes};
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Query {
-    words: Vec<Word>,
+    words: Vec<Term>,
 }
 
 /// One term of a query.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Word {
+struct Term {
     test: Test,
     /// Whether the term is negated.
     is_turned: bool,
@@ -93,7 +93,7 @@ impl Query {
     /// Creates a query for the first event of each match of a drawn pattern. The matches must be
     /// [found](crate::Pattern::find) beforehand.
     pub fn drawn() -> Self {
-        Self { words: vec![Word { test: Test::Drawn, is_turned: false }] }
+        Self { words: vec![Term { test: Test::Drawn, is_turned: false }] }
     }
 
     /// Returns whether the query has no terms.
@@ -124,12 +124,12 @@ pub struct Search<'a> {
     trace: &'a Trace,
     shapes: Option<&'a Shapes>,
     drawn: Option<&'a Matches>,
-    words: Vec<(Ready, bool)>,
+    words: Vec<(ResolvedTest, bool)>,
 }
 
 /// A query term whose node names are resolved to per-node flags, so that matching a node needs no string
 /// comparison.
-enum Ready {
+enum ResolvedTest {
     Any(Vec<bool>, String),
     Kind(EventKind),
     Node(Vec<bool>),
@@ -176,29 +176,29 @@ impl Search<'_> {
         (before, all)
     }
 
-    fn meets(&self, test: &Ready, event: EventId) -> bool {
+    fn meets(&self, test: &ResolvedTest, event: EventId) -> bool {
         let trace = self.trace;
         let is_end = |end: fn(&Trace, lightcone_engine::base::MessageId) -> NodeId, nodes: &[bool]| {
             trace.message(event).is_some_and(|message| nodes[end(trace, message).index()])
         };
         match test {
-            Ready::Any(nodes, text) => {
+            ResolvedTest::Any(nodes, text) => {
                 nodes[trace.node(event).index()]
                     || is_end(Trace::sender, nodes)
                     || is_end(Trace::receiver, nodes)
                     || holds(trace, event, text)
             }
-            Ready::Kind(kind) => trace.kind(event) == *kind,
-            Ready::Node(nodes) => nodes[trace.node(event).index()],
-            Ready::Label(text) => holds(trace, event, text),
-            Ready::From(nodes) => is_end(Trace::sender, nodes),
-            Ready::To(nodes) => is_end(Trace::receiver, nodes),
-            Ready::Message(number) => trace.message(event).is_some_and(|message| message.0 == *number),
-            Ready::Fault(name) => trace.message(event).is_some_and(|message| {
+            ResolvedTest::Kind(kind) => trace.kind(event) == *kind,
+            ResolvedTest::Node(nodes) => nodes[trace.node(event).index()],
+            ResolvedTest::Label(text) => holds(trace, event, text),
+            ResolvedTest::From(nodes) => is_end(Trace::sender, nodes),
+            ResolvedTest::To(nodes) => is_end(Trace::receiver, nodes),
+            ResolvedTest::Message(number) => trace.message(event).is_some_and(|message| message.0 == *number),
+            ResolvedTest::Fault(name) => trace.message(event).is_some_and(|message| {
                 trace.fate(message).iter().any(|entry| entry.fault.eq_ignore_ascii_case(name))
             }),
-            Ready::Shape(shape) => self.shapes.is_some_and(|shapes| shapes.has(*shape, event)),
-            Ready::Drawn => self.drawn.is_some_and(|drawn| drawn.events(event).is_some()),
+            ResolvedTest::Shape(shape) => self.shapes.is_some_and(|shapes| shapes.has(*shape, event)),
+            ResolvedTest::Drawn => self.drawn.is_some_and(|drawn| drawn.events(event).is_some()),
         }
     }
 }
@@ -220,23 +220,23 @@ fn holds_text(text: &str, part: &str) -> bool {
     part.is_empty() || text.windows(part.len()).any(|window| window.eq_ignore_ascii_case(part))
 }
 
-fn prepare(test: &Test, trace: &Trace) -> Ready {
+fn prepare(test: &Test, trace: &Trace) -> ResolvedTest {
     let whole = |name: &str| {
         let is_named =
             |node| [trace.name(node), trace.shown_name(node)].iter().any(|it| it.eq_ignore_ascii_case(name));
         NodeId::first(trace.nodes()).map(is_named).collect()
     };
     match test {
-        Test::Any(text) => Ready::Any(whole(text), text.clone()),
-        Test::Kind(kind) => Ready::Kind(*kind),
-        Test::Node(name) => Ready::Node(whole(name)),
-        Test::Label(text) => Ready::Label(text.clone()),
-        Test::From(name) => Ready::From(whole(name)),
-        Test::To(name) => Ready::To(whole(name)),
-        Test::Message(number) => Ready::Message(*number),
-        Test::Fault(name) => Ready::Fault(name.clone()),
-        Test::Shape(shape) => Ready::Shape(*shape),
-        Test::Drawn => Ready::Drawn,
+        Test::Any(text) => ResolvedTest::Any(whole(text), text.clone()),
+        Test::Kind(kind) => ResolvedTest::Kind(*kind),
+        Test::Node(name) => ResolvedTest::Node(whole(name)),
+        Test::Label(text) => ResolvedTest::Label(text.clone()),
+        Test::From(name) => ResolvedTest::From(whole(name)),
+        Test::To(name) => ResolvedTest::To(whole(name)),
+        Test::Message(number) => ResolvedTest::Message(*number),
+        Test::Fault(name) => ResolvedTest::Fault(name.clone()),
+        Test::Shape(shape) => ResolvedTest::Shape(*shape),
+        Test::Drawn => ResolvedTest::Drawn,
     }
 }
 
@@ -260,14 +260,14 @@ fn pieces(text: &str) -> Vec<String> {
     all
 }
 
-fn word(piece: &str) -> Result<Word, BadQuery> {
+fn word(piece: &str) -> Result<Term, BadQuery> {
     let (is_turned, rest) = match piece.strip_prefix('-') {
         Some(rest) if !rest.is_empty() => (true, rest),
         _ => (false, piece),
     };
     let text = |value: &str| value.to_ascii_lowercase();
     let Some((field, value)) = rest.split_once(':').filter(|(_, value)| !value.is_empty()) else {
-        return Ok(Word { test: Test::Any(text(rest)), is_turned });
+        return Ok(Term { test: Test::Any(text(rest)), is_turned });
     };
     let test = match field.to_ascii_lowercase().as_str() {
         "kind" => Test::Kind(EventKind::named(&text(value)).ok_or_else(|| {
@@ -293,5 +293,5 @@ fn word(piece: &str) -> Result<Word, BadQuery> {
             return Err(BadQuery(say!("query.no-field", field = format_args!("{field:?}"))));
         }
     };
-    Ok(Word { test, is_turned })
+    Ok(Term { test, is_turned })
 }

@@ -52,20 +52,20 @@ pub struct Stamps {
     length: usize,
     /// The value of `Trace::branch` at the last update.
     branch: u32,
-    own: OwnClocks,
+    own: CustomClocks,
 }
 
 #[derive(Clone, Debug, Default)]
 struct Lane {
     /// The node's stored hybrid timestamps, in event order.
-    kept: Column<Kept>,
+    kept: Column<StoredStamp>,
     /// The node's most recently indexed event, with its hybrid timestamp.
     latest: Option<Latest>,
 }
 
 /// A stored hybrid timestamp with its event. The field order keeps the size at 16 bytes.
 #[derive(Clone, Copy, Debug, Default)]
-struct Kept {
+struct StoredStamp {
     wall: i64,
     logical: u32,
     event: u32,
@@ -138,7 +138,7 @@ impl Stamps {
     /// Creates an empty index for `trace`, without processing any events.
     pub fn unread(trace: &Trace) -> Self {
         let lanes = vec![Lane::default(); trace.nodes()];
-        Self { lanes, length: 0, branch: trace.branch(), own: OwnClocks::default() }
+        Self { lanes, length: 0, branch: trace.branch(), own: CustomClocks::default() }
     }
 
     /// Returns whether a clock's timestamps depend on the whole past, so that the trace must be indexed up to
@@ -207,7 +207,7 @@ impl Stamps {
             walls[count] = trace.wall(event);
             (count, at) = (count + 1, trace.previous(event));
         }
-        let stamp = kept.map_or(HybridStamp::START, Kept::stamp);
+        let stamp = kept.map_or(HybridStamp::START, StoredStamp::stamp);
         walls[..count].iter().rev().fold(stamp, |stamp, wall| stamp.next(*wall))
     }
 
@@ -254,7 +254,7 @@ impl Stamps {
     }
 
     /// Returns the node's last stored hybrid timestamp at or before `event`.
-    fn kept_up_to(&self, node: NodeId, event: EventId) -> Option<Kept> {
+    fn kept_up_to(&self, node: NodeId, event: EventId) -> Option<StoredStamp> {
         let lane = self.lanes.get(node.index())?;
         let place = lane.kept_before(event.0 + 1).checked_sub(1)?;
         Some(lane.kept.get(place))
@@ -274,7 +274,7 @@ impl Stamps {
         let since = before.map_or(0, |latest| latest.since) + 1;
         let lane = &mut self.lanes[node.index()];
         if is_raised || since >= SPACING {
-            lane.kept.push(Kept { wall: stamp.wall.0, logical: stamp.logical, event: event.0 });
+            lane.kept.push(StoredStamp { wall: stamp.wall.0, logical: stamp.logical, event: event.0 });
             lane.latest = Some(Latest { event, stamp, since: 0 });
         } else {
             lane.latest = Some(Latest { event, stamp, since });
@@ -303,16 +303,16 @@ impl Stamps {
 
 /// The custom clocks of the catalogue, each as `(ID, update rule, timestamps of all events)`.
 #[derive(Clone, Debug)]
-pub(crate) struct OwnClocks(Vec<(&'static str, Rule, Column<OwnStamp>)>);
+pub(crate) struct CustomClocks(Vec<(&'static str, Rule, Column<OwnStamp>)>);
 
-impl Default for OwnClocks {
+impl Default for CustomClocks {
     fn default() -> Self {
         let own = clocks::ALL.iter().filter_map(|entry| Some((entry.id, entry.rule?, Column::default())));
         Self(own.collect())
     }
 }
 
-impl OwnClocks {
+impl CustomClocks {
     /// Computes and stores each custom clock's timestamp for the next event.
     pub(crate) fn append(&mut self, trace: &Trace, event: EventId) {
         let (node, wall) = (trace.node(event), trace.wall(event));
@@ -353,7 +353,7 @@ impl Lane {
     }
 }
 
-impl Kept {
+impl StoredStamp {
     fn stamp(self) -> HybridStamp {
         HybridStamp { wall: WallReading(self.wall), logical: self.logical }
     }

@@ -7,14 +7,14 @@ use lightcone_engine::sim::{Act, Choice, Position};
 use lightcone_words::say;
 
 use crate::lab::effect;
-use crate::lab::undo::{self, Earlier};
+use crate::lab::undo::{self, UndoEntry};
 use crate::session::Session;
 use crate::{Model, Pace, screen};
 
 impl Model {
     /// Applies a user's intervention at the displayed time `shown`, which may lie between two engine turns.
     pub(crate) fn by_hand(&mut self, act: &Act, shown: TrueTime) {
-        let earlier = Earlier::of(self);
+        let earlier = UndoEntry::of(self);
         self.pace = Pace::Still;
         let shown = rewind_for(self, act, shown).unwrap_or(shown);
         if self.beat().is_none() && self.engine().check(act).is_ok() {
@@ -47,7 +47,7 @@ impl Model {
     /// Applies an act and runs its turn. Stepping back undoes both at once.
     pub(crate) fn let_happen(&mut self, act: &Act) {
         self.pace = Pace::Still;
-        let earlier = Earlier::of(self);
+        let earlier = UndoEntry::of(self);
         let done = self.act(act);
         undo::keep(self, earlier);
         match done {

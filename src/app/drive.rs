@@ -33,12 +33,12 @@ pub struct Journey {
     /// The target position of the seek.
     pub to: Position,
     /// The reason for the seek.
-    pub(crate) why: Why,
+    pub(crate) why: SeekReason,
 }
 
 /// The reason for a seek, which determines the status message on arrival.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Why {
+pub(crate) enum SeekReason {
     /// The user asked to go to a turn.
     Turn,
     /// A link is being opened. Contains the expected hash of the trace at the target position.
@@ -51,7 +51,7 @@ pub(crate) enum Why {
 
 impl Journey {
     const fn is_of_link(&self) -> bool {
-        matches!(self.why, Why::Link(_))
+        matches!(self.why, SeekReason::Link(_))
     }
 }
 
@@ -85,7 +85,7 @@ impl Model {
         if link.format < FORMAT {
             model.notice(say!("drive.other-format", theirs = link.format, format = FORMAT));
         }
-        model.go(link.position, Why::Link(link.hash));
+        model.go(link.position, SeekReason::Link(link.hash));
         model
     }
 
@@ -101,7 +101,7 @@ impl Model {
 
     /// Seeks to a position in the current branch. The seek is incremental if the target is far beyond the
     /// recorded turns.
-    pub(crate) fn go(&mut self, to: Position, why: Why) {
+    pub(crate) fn go(&mut self, to: Position, why: SeekReason) {
         self.pace = Pace::Still;
         let recorded = self.trace().kept_turns().max(self.position().turn);
         if to.turn <= recorded + NEAR {
@@ -133,21 +133,21 @@ impl Model {
     }
 
     /// Finishes a seek that reached its target or the end of the run, and updates the status message.
-    fn arrive(&mut self, why: &Why, reached: Result<(), Ended>) {
+    fn arrive(&mut self, why: &SeekReason, reached: Result<(), Ended>) {
         self.pace = Pace::Still;
         let happened = screen::last_turn(self);
         self.status = match why {
-            Why::Turn => happened,
-            Why::Link(_) => say!("drive.the-link-is-open", happened),
-            Why::Session => say!("drive.where-you-left-it", happened),
-            Why::Branch(branch) => say!("drive.branch", branch = branch.0 + 1, happened),
+            SeekReason::Turn => happened,
+            SeekReason::Link(_) => say!("drive.the-link-is-open", happened),
+            SeekReason::Session => say!("drive.where-you-left-it", happened),
+            SeekReason::Branch(branch) => say!("drive.branch", branch = branch.0 + 1, happened),
         };
         match (why, reached) {
-            (Why::Link(_), Err(ended)) => {
+            (SeekReason::Link(_), Err(ended)) => {
                 self.notice(say!("drive.the-run-ends-before", ended));
             }
-            (Why::Turn | Why::Session | Why::Branch(_), Err(ended)) => self.status = ended.to_string(),
-            (Why::Link(hash), Ok(())) if *hash != NO_HASH && self.trace().hash().short() != *hash => {
+            (SeekReason::Turn | SeekReason::Session | SeekReason::Branch(_), Err(ended)) => self.status = ended.to_string(),
+            (SeekReason::Link(hash), Ok(())) if *hash != NO_HASH && self.trace().hash().short() != *hash => {
                 self.notice(say!("drive.this-run-differs-from").to_owned());
             }
             (_, Ok(())) => {}

@@ -14,8 +14,8 @@ use lightcone_formats::notation::{Figure, Mistake};
 use lightcone_words::say;
 
 pub use self::actions::Action;
-use self::drag::Draft;
-use self::picture::Shown;
+use self::drag::ActiveDrag;
+use self::picture::FigureView;
 pub use self::view::{Stamps, View};
 use crate::sketch;
 
@@ -34,7 +34,7 @@ pub struct Editor {
     /// The index of the displayed sequence diagram in `diagrams`.
     chosen: usize,
     /// The displayed figure, which is the most recent one that parsed without errors.
-    shown: Shown,
+    shown: FigureView,
     /// The kind of timestamps to show if the source does not specify one.
     stamps: Stamps,
     /// Whether selecting an event highlights its causal past and future, and lists them in the caption.
@@ -44,7 +44,7 @@ pub struct Editor {
     /// Whether the last change was typed. If so, the next keystroke is merged into the same undo step.
     is_typing: bool,
     selected: Option<Target>,
-    draft: Option<Draft>,
+    draft: Option<ActiveDrag>,
     /// The menu action that is waiting for the user to choose a destination.
     pending: Option<Action>,
     /// The reason why the last edit was rejected, if it was.
@@ -67,7 +67,7 @@ impl Editor {
             find_diagrams,
             diagrams: Vec::new(),
             chosen: 0,
-            shown: Shown::empty(),
+            shown: FigureView::empty(),
             stamps,
             has_cones: true,
             undo: Vec::new(),
@@ -127,7 +127,7 @@ impl Editor {
             Err(mistakes) => (None, mistakes),
         };
         if let Some(document) = &self.document {
-            self.shown = Shown::of(document);
+            self.shown = FigureView::of(document);
         }
         (self.selected, self.draft, self.pending, self.refusal) = (None, None, None, None);
         (self.is_typing, self.remark) = (false, None);
@@ -160,7 +160,7 @@ impl Editor {
     pub fn show_foreign(&mut self, figure: Figure) {
         if self.figure().is_none_or(|own| own.trace.hash() != figure.trace.hash()) {
             (self.document, self.mistakes, self.selected, self.draft) = (None, Vec::new(), None, None);
-            self.shown = Shown::of_figure(figure);
+            self.shown = FigureView::of_figure(figure);
         }
     }
 
@@ -257,7 +257,7 @@ impl Editor {
             Gesture::Drag(from, to) => self.drag(from, to),
             Gesture::Drop(from, to) => {
                 self.drag(from, to);
-                if !self.draft.as_ref().is_some_and(Draft::is_tap) || self.restart_at(to).is_none() {
+                if !self.draft.as_ref().is_some_and(ActiveDrag::is_tap) || self.restart_at(to).is_none() {
                     self.finish_drag();
                 }
             }

@@ -19,7 +19,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
 use serde::{Deserialize, Serialize};
 
-use self::dial_value::{DialValue, Named, Set};
+use self::dial_value::{DialValue, Named, LinkSettings};
 pub(crate) use self::first_defaults::apply_first_defaults;
 pub(crate) use self::tail::{pack_with_view, unpack_with_view};
 use crate::FORMAT;
@@ -174,7 +174,7 @@ pub(crate) struct Fields<D = i64> {
     /// The scene's ID. For the sandbox, it is followed by a newline and the program's source.
     pub(crate) scene: String,
     seed: u64,
-    set: Set<D>,
+    set: LinkSettings<D>,
     tape: Vec<Action>,
     turn: u64,
     actions: u32,
@@ -197,7 +197,7 @@ impl<D: DialValue> Fields<D> {
                 None => link.spec.scene.id.to_owned(),
             },
             seed: link.spec.seed.0,
-            set: Set::of(&link.spec, link.spec.settings()),
+            set: LinkSettings::of(&link.spec, link.spec.settings()),
             tape: link.spec.tape.actions().to_vec(),
             turn: link.position.turn,
             actions: link.position.actions as u32,

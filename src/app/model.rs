@@ -14,7 +14,7 @@ use crate::debugger::Debugger;
 use crate::finder::Finder;
 use crate::history::History;
 use crate::imported_log::ImportedLog;
-use crate::lab::undo::Earlier;
+use crate::lab::undo::UndoEntry;
 use crate::lesson::LessonState;
 use crate::link::NO_HASH;
 use crate::looks::ViewHistory;
@@ -94,7 +94,7 @@ pub struct Model {
     pub(crate) continued: Option<crate::lab::continued::Continued>,
     pub(crate) debris: crate::lab::debris::State,
     /// The Lab's undo stack, oldest entry first.
-    pub(crate) undo: Vec<Earlier>,
+    pub(crate) undo: Vec<UndoEntry>,
     pub(crate) effect: Option<crate::lab::effect::Effect>,
     /// The serialised sessions of previously visited scenes, by scene ID.
     pub(crate) left: BTreeMap<String, String>,

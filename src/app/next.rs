@@ -23,7 +23,7 @@ const RESCUES: usize = 8;
 
 /// An activity on the learning path, or the page that ends one of its parts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Thing {
+pub enum PathItem {
     /// A dare, which is a short task in the playground.
     Dare(Dare),
     /// The puzzle with this ID.
@@ -51,7 +51,7 @@ pub struct Learner<'a> {
     pub own: OwnLessons<'a>,
 }
 
-impl Thing {
+impl PathItem {
     fn parse(line: &'static str) -> Option<Self> {
         match line.split_once(' ').unwrap_or((line, "")) {
             ("lab", _) => Some(Self::Lab),
@@ -83,14 +83,14 @@ impl Thing {
 
 impl Learner<'_> {
     /// Returns the activities of the learning path, in order.
-    pub fn path(&self) -> Vec<Thing> {
+    pub fn path(&self) -> Vec<PathItem> {
         self.things_of(path::parts())
     }
 
-    fn things_of(&self, parts: Vec<path::PathPart>) -> Vec<Thing> {
+    fn things_of(&self, parts: Vec<path::PathPart>) -> Vec<PathItem> {
         match self.listed {
             [] => parts.into_iter().flat_map(|part| part.things).collect(),
-            listed => listed.iter().copied().map(Thing::Lesson).collect(),
+            listed => listed.iter().copied().map(PathItem::Lesson).collect(),
         }
     }
 
@@ -106,23 +106,23 @@ impl Learner<'_> {
     ///
     /// Completed activities are skipped. Those that the learner passed over are suggested only when none
     /// remain ahead.
-    pub fn next(&self, ended: Option<Thing>) -> Thing {
+    pub fn next(&self, ended: Option<PathItem>) -> PathItem {
         let (path, last) = (self.path(), self.last_lesson());
         if let Some(under_way) = last.filter(|last| ended.is_none() && !self.is_done(*last)) {
             return under_way;
         }
         // The dares are an introduction, which a learner who has finished a lesson no longer needs.
         let wants_dares = || {
-            matches!(ended, Some(Thing::Dare(_)))
-                || !syllabus::topics().any(|topic| self.is_done(Thing::Lesson(topic.id)))
+            matches!(ended, Some(PathItem::Dare(_)))
+                || !syllabus::topics().any(|topic| self.is_done(PathItem::Lesson(topic.id)))
         };
-        let is_open = |it: &Thing| {
-            Some(*it) != ended && !self.is_done(*it) && (!matches!(it, Thing::Dare(_)) || wants_dares())
+        let is_open = |it: &PathItem| {
+            Some(*it) != ended && !self.is_done(*it) && (!matches!(it, PathItem::Dare(_)) || wants_dares())
         };
         let mut from = path.iter().position(|it| Some(*it) == ended);
         let mut passed = 0;
         for part in if self.listed.is_empty() { path::module() } else { Vec::new() } {
-            let (recap, rest) = (part.recap().map(Thing::Recap), part.things.iter());
+            let (recap, rest) = (part.recap().map(PathItem::Recap), part.things.iter());
             let mut rest = rest.skip_while(|it| Some(**it) != ended).peekable();
             if let Some(recap) = recap.filter(|_| rest.peek().is_some() && !rest.any(is_open)) {
                 return recap;
@@ -131,28 +131,28 @@ impl Learner<'_> {
             from = from.or((recap == ended).then_some(passed));
         }
         let from = from.or_else(|| self.place_of_return(&path, last)).unwrap_or(0);
-        path[from..].iter().chain(&path[..from]).copied().find(is_open).unwrap_or(Thing::Map)
+        path[from..].iter().chain(&path[..from]).copied().find(is_open).unwrap_or(PathItem::Map)
     }
 
     /// Returns the index in `path` of the `last` lesson, or else of the furthest completed lesson.
     ///
     /// Lessons in *Going further* count only after the module's final lesson, so that trying one does not
     /// skip the module.
-    fn place_of_return(&self, path: &[Thing], last: Option<Thing>) -> Option<usize> {
-        let ending = Thing::Lesson(syllabus::ENDING.id);
+    fn place_of_return(&self, path: &[PathItem], last: Option<PathItem>) -> Option<usize> {
+        let ending = PathItem::Lesson(syllabus::ENDING.id);
         let module =
             path.iter().position(|it| *it == ending && self.listed.is_empty() && !self.is_done(ending));
         let path = &path[..module.unwrap_or(path.len())];
         // A teacher's course may list a lesson that was done elsewhere.
         let is_passed =
-            |it: &Thing| self.listed.is_empty() && matches!(it, Thing::Lesson(_)) && self.is_done(*it);
+            |it: &PathItem| self.listed.is_empty() && matches!(it, PathItem::Lesson(_)) && self.is_done(*it);
         path.iter().position(|it| Some(*it) == last).or_else(|| path.iter().rposition(is_passed))
     }
 
     /// Returns the route to an activity. For a lesson in progress, the route leads to the step at which the
     /// learner should resume.
-    pub fn route(&self, thing: Thing) -> Route {
-        let Thing::Lesson(id) = thing else { return thing.route() };
+    pub fn route(&self, thing: PathItem) -> Route {
+        let PathItem::Lesson(id) = thing else { return thing.route() };
         let progress = self.progress(id);
         let steps = progress.steps(id);
         let moved = self.place_in(id).filter(|(n, _)| n - 1 != progress.way(id).at);
@@ -175,31 +175,31 @@ impl Learner<'_> {
 
     /// Returns whether an activity is completed. Reaching a lesson's summary completes it, even if steps were
     /// skipped.
-    pub fn is_done(&self, thing: Thing) -> bool {
+    pub fn is_done(&self, thing: PathItem) -> bool {
         let stored = |parts: [&str; 2]| (self.stored)(&parts.concat()).unwrap_or_default();
         match thing {
-            Thing::Dare(dare) => stored(["dares", ""]).split_whitespace().any(|id| id == dare.id()),
-            Thing::Puzzle(id) => !stored(["puzzle-", id]).is_empty(),
-            Thing::Problem(kind) => !stored(["practised-", kind.id()]).is_empty(),
-            Thing::Lesson(id) => {
+            PathItem::Dare(dare) => stored(["dares", ""]).split_whitespace().any(|id| id == dare.id()),
+            PathItem::Puzzle(id) => !stored(["puzzle-", id]).is_empty(),
+            PathItem::Problem(kind) => !stored(["practised-", kind.id()]).is_empty(),
+            PathItem::Lesson(id) => {
                 let progress = self.progress(id);
                 let last = progress.records(id).into_iter().rfind(|step| !step.is_retired);
                 progress.way(id).is_done()
                     || last.is_some_and(|step| step.is_done && (step.is_current || step.id == "summary"))
             }
-            Thing::Lab => stored([TICKS, ""]).split_whitespace().count() >= RESCUES,
-            Thing::Recap(_) | Thing::Map => false,
+            PathItem::Lab => stored([TICKS, ""]).split_whitespace().count() >= RESCUES,
+            PathItem::Recap(_) | PathItem::Map => false,
         }
     }
 
     /// Returns the most recently shown lesson. In a teacher's course, only listed lessons count.
-    fn last_lesson(&self) -> Option<Thing> {
+    fn last_lesson(&self) -> Option<PathItem> {
         let id = (self.stored)(LAST_LESSON)?;
         let known = match self.listed {
             [] => syllabus::find(&id).map(|topic| topic.id).or_else(|| (self.own)(&id)),
             listed => listed.iter().copied().find(|it| *it == id),
         };
-        known.map(Thing::Lesson)
+        known.map(PathItem::Lesson)
     }
 
     fn progress(&self, lesson: &str) -> Progress {

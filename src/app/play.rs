@@ -86,7 +86,7 @@ pub enum PlayMsg {
 
 /// The customer order whose space-time diagram is open.
 #[derive(Clone, Copy)]
-struct Opened {
+struct OpenOrder {
     number: u32,
     selected: Option<EventId>,
     resumes: bool,
@@ -97,7 +97,7 @@ pub struct Playground {
     round: Round,
     is_playing: bool,
     speed: u64,
-    opened: Option<Opened>,
+    opened: Option<OpenOrder>,
     topic: Topic,
     /// How long the caption has shown its current topic with the same outcome, in real time.
     topic_age: Duration,
@@ -135,7 +135,7 @@ impl Playground {
             Selection::Message(message) => round.ledger().parcel(message),
             Selection::Nothing | Selection::Event(_) | Selection::Node(_) => None,
         };
-        self.opened = parcel.map(|parcel| Opened { number: parcel.order, selected: None, resumes: false });
+        self.opened = parcel.map(|parcel| OpenOrder { number: parcel.order, selected: None, resumes: false });
         (self.round, self.is_playing, self.is_touched, self.day) = (round, false, true, None);
         self.renew_topic();
         true
@@ -333,7 +333,7 @@ impl Playground {
         let Some(order) = find_order(self.round.ledger(), number) else { return };
         let resumes = self.opened.map_or(self.is_playing, |opened| opened.resumes);
         self.is_playing = resumes && !order.is_settled;
-        self.opened = Some(Opened { number, selected: None, resumes });
+        self.opened = Some(OpenOrder { number, selected: None, resumes });
         self.set_topic(Topic::Order(number));
     }
 

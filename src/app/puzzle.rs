@@ -30,7 +30,7 @@ mod withheld;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-use lightcone_course::board::{Board, Move, Verb};
+use lightcone_course::board::{Board, Move, MoveKind};
 use lightcone_course::explore::solver::Solver;
 use lightcone_course::lesson::puzzle::{PuzzleSpec, Version};
 use lightcone_course::puzzle::healthy;
@@ -40,16 +40,16 @@ use lightcone_words::say;
 pub use self::address::Address;
 pub use self::caption::{Caption, Mood};
 use self::continuation::Continued;
-pub use self::cure_status::{CureStatus, Proof};
+pub use self::cure_status::{FixStatus, Proof};
 use self::defence::Defence;
 use self::duel::Duel;
 pub use self::duel::{Next, Round};
 use self::hints::Hints;
 pub use self::ladder::{Group, Puzzle};
 pub use self::msg::GameMsg;
-pub use self::picture::{Shown, Spot, Target};
+pub use self::picture::{GameView, Spot, Target};
 use self::played::Played;
-pub use self::rules::Light;
+pub use self::rules::HighlightReason;
 use self::searches::Searches;
 
 /// Maximum number of messages that [`GameMsg::DeliverRest`] delivers, since a program may send forever.
@@ -74,7 +74,7 @@ pub struct Game {
     hints: Hints,
     duel: Duel,
     defence: Option<Defence>,
-    tool: Verb,
+    tool: MoveKind,
     selected: Option<usize>,
     stamps: Stamps,
     /// The page shown of each overflowing inbox, by lane.
@@ -122,7 +122,7 @@ impl Game {
             hints: Hints::default(),
             duel: Duel::default(),
             defence: None,
-            tool: Verb::Deliver,
+            tool: MoveKind::Deliver,
             selected: None,
             stamps: Stamps::Hidden,
             pages: BTreeMap::new(),
@@ -174,7 +174,7 @@ impl Game {
             }
             GameMsg::Hint if self.can_hint() => self.give_hint(),
             GameMsg::Tool(tool) => {
-                self.tool = if tool == self.tool || !self.can_use(tool) { Verb::Deliver } else { tool };
+                self.tool = if tool == self.tool || !self.can_use(tool) { MoveKind::Deliver } else { tool };
             }
             GameMsg::Select(column) if column < self.board().columns().len() => {
                 self.selected = (self.selected != Some(column)).then_some(column);
@@ -260,9 +260,9 @@ impl Game {
 
     fn forget_position(&mut self) {
         self.searches.forget_position();
-        (self.selected, self.tool) = (None, Verb::Deliver);
+        (self.selected, self.tool) = (None, MoveKind::Deliver);
         (self.hints.is_idea_shown, self.hints.is_move_asked) = (false, false);
-        let goes_on = |offer: &Move| matches!(offer.verb(), Verb::Deliver | Verb::Ring | Verb::Script);
+        let goes_on = |offer: &Move| matches!(offer.verb(), MoveKind::Deliver | MoveKind::Ring | MoveKind::Script);
         if self.spec.is_some() && self.can_hint() && !self.board().offers().iter().any(goes_on) {
             self.search_position(false);
         }
@@ -350,23 +350,23 @@ impl Game {
     }
 
     /// Returns the kind of move that the next tap makes.
-    pub fn tool(&self) -> Verb {
+    pub fn tool(&self) -> MoveKind {
         self.tool
     }
 
     /// Returns whether the player can currently make a move of this kind.
-    pub fn can_use(&self, verb: Verb) -> bool {
+    pub fn can_use(&self, verb: MoveKind) -> bool {
         self.phase == Phase::Playing && self.board().offers().iter().any(|offer| offer.verb() == verb)
     }
 
     /// Returns the remaining count of each kind of move that is allowed but limited. Timer moves are listed
     /// only while a timer is set.
-    pub fn budgets(&self) -> Vec<(Verb, u8)> {
+    pub fn budgets(&self) -> Vec<(MoveKind, u8)> {
         let (all, left) = (self.board().budget(), self.board().left());
-        let has_timer = self.played.now().seats.iter().any(|seat| seat.taken_by.verb() == Verb::Ring);
-        let verbs = [Verb::Lose, Verb::Copy, Verb::Restart, Verb::Ring, Verb::Deliver].into_iter();
+        let has_timer = self.played.now().seats.iter().any(|seat| seat.taken_by.verb() == MoveKind::Ring);
+        let verbs = [MoveKind::Lose, MoveKind::Copy, MoveKind::Restart, MoveKind::Ring, MoveKind::Deliver].into_iter();
         verbs
-            .filter(|verb| all.count(*verb) != Some(0) && (*verb != Verb::Ring || has_timer))
+            .filter(|verb| all.count(*verb) != Some(0) && (*verb != MoveKind::Ring || has_timer))
             .filter_map(|verb| Some((verb, left.count(verb)?)))
             .collect()
     }

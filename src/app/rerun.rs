@@ -6,7 +6,7 @@ use lightcone_words::say;
 
 use crate::Model;
 use crate::lab::effect;
-use crate::lab::undo::{self, Earlier};
+use crate::lab::undo::{self, UndoEntry};
 use crate::playback::Pace;
 use crate::session::{Change, StableSelection};
 use crate::view::Selection;
@@ -59,7 +59,7 @@ impl Model {
         let [selection, second] =
             [self.view.selection, second].map(|it| StableSelection::of(self.trace(), it));
         let nodes = self.causality().nodes();
-        let earlier = Earlier::of(self);
+        let earlier = UndoEntry::of(self);
         let claims = earlier.is_some().then(|| crate::screen::claims(self));
         let Some(outcome) = self.session.finish_rerun() else { return };
         self.view.selection = selection.find(self.trace());

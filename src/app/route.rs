@@ -43,7 +43,7 @@ pub enum Route {
     /// The course map (`#course`), or the recap of one part (`#course/PART`).
     Course(Option<Recap>),
     /// The teachers' page (`#teach`), or a printout or guide below it.
-    Teach(Teaching),
+    Teach(TeachRoute),
     /// The current session in the Lab: `#lab`.
     Lab,
     /// The sandbox: `#sandbox` or `#sandbox/lab`.
@@ -98,7 +98,7 @@ pub struct PlayRoute {
 
 /// A page for teachers, at or below `#teach`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Teaching {
+pub enum TeachRoute {
     /// The main page for teachers.
     Plan,
     /// The worksheet or answer key of the lesson with this ID.
@@ -159,18 +159,18 @@ impl Route {
             (COURSE, [id]) if let Some(recap) = Recap::all().find(|recap| recap.id() == *id) => {
                 Self::Course(Some(recap))
             }
-            (TEACH, []) => Self::Teach(Teaching::Plan),
-            (TEACH, [EXAM]) => Self::Teach(Teaching::Exams),
+            (TEACH, []) => Self::Teach(TeachRoute::Plan),
+            (TEACH, [EXAM]) => Self::Teach(TeachRoute::Exams),
             (TEACH, [EXAM, number, rest @ ..]) if matches!(rest, [] | [KEY]) => {
                 let print = if rest.is_empty() { Print::Worksheet } else { Print::Key };
-                Self::Teach(number.parse().map_or(Teaching::Exams, |number| Teaching::Exam(number, print)))
+                Self::Teach(number.parse().map_or(TeachRoute::Exams, |number| TeachRoute::Exam(number, print)))
             }
-            (TEACH, [WORKSHEET, id]) => Self::Teach(Teaching::Paper(decoded(id), Print::Worksheet)),
-            (TEACH, [KEY, id]) => Self::Teach(Teaching::Paper(decoded(id), Print::Key)),
+            (TEACH, [WORKSHEET, id]) => Self::Teach(TeachRoute::Paper(decoded(id), Print::Worksheet)),
+            (TEACH, [KEY, id]) => Self::Teach(TeachRoute::Paper(decoded(id), Print::Key)),
             (TEACH, [GUIDE, name, section @ ..])
                 if name.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'-') =>
             {
-                Self::Teach(Teaching::Guide((*name).to_owned(), section.join("/")))
+                Self::Teach(TeachRoute::Guide((*name).to_owned(), section.join("/")))
             }
             (DRAW, []) => Self::Draw(None),
             (SANDBOX, [LAB]) => Self::Sandbox(Form::Lab),
@@ -211,18 +211,18 @@ impl Route {
             Self::Front => vec![FRONT],
             Self::Course(None) => vec![COURSE],
             Self::Course(Some(recap)) => vec![COURSE, recap.id()],
-            Self::Teach(Teaching::Plan) => vec![TEACH],
-            Self::Teach(Teaching::Exams) => vec![TEACH, EXAM],
-            Self::Teach(Teaching::Exam(number, Print::Worksheet)) => {
+            Self::Teach(TeachRoute::Plan) => vec![TEACH],
+            Self::Teach(TeachRoute::Exams) => vec![TEACH, EXAM],
+            Self::Teach(TeachRoute::Exam(number, Print::Worksheet)) => {
                 return format!("#{TEACH}/{EXAM}/{number}");
             }
-            Self::Teach(Teaching::Exam(number, Print::Key)) => {
+            Self::Teach(TeachRoute::Exam(number, Print::Key)) => {
                 return format!("#{TEACH}/{EXAM}/{number}/{KEY}");
             }
-            Self::Teach(Teaching::Paper(id, Print::Worksheet)) => vec![TEACH, WORKSHEET, id],
-            Self::Teach(Teaching::Paper(id, Print::Key)) => vec![TEACH, KEY, id],
-            Self::Teach(Teaching::Guide(name, section)) if section.is_empty() => vec![TEACH, GUIDE, name],
-            Self::Teach(Teaching::Guide(name, section)) => vec![TEACH, GUIDE, name, section],
+            Self::Teach(TeachRoute::Paper(id, Print::Worksheet)) => vec![TEACH, WORKSHEET, id],
+            Self::Teach(TeachRoute::Paper(id, Print::Key)) => vec![TEACH, KEY, id],
+            Self::Teach(TeachRoute::Guide(name, section)) if section.is_empty() => vec![TEACH, GUIDE, name],
+            Self::Teach(TeachRoute::Guide(name, section)) => vec![TEACH, GUIDE, name, section],
             Self::Play(PlayRoute { run, is_lecture }) => {
                 [Some(PLAY), run.as_deref(), is_lecture.then_some(LECTURE)].into_iter().flatten().collect()
             }
@@ -426,13 +426,13 @@ mod tests {
             ("#lab/shop:1", Route::LinkInLab("#shop:1".to_owned())),
             ("#course", Route::Course(None)),
             ("#course/ending", Route::Course(Some(Recap::ENDING))),
-            ("#teach", Route::Teach(Teaching::Plan)),
-            ("#teach/worksheet/ghost", Route::Teach(Teaching::Paper("ghost".to_owned(), Print::Worksheet))),
-            ("#teach/exam", Route::Teach(Teaching::Exams)),
-            ("#teach/exam/2/key", Route::Teach(Teaching::Exam(2, Print::Key))),
-            ("#teach/guide/lessons", Route::Teach(Teaching::Guide("lessons".to_owned(), String::new()))),
-            ("#teach/guide/cli/list", Route::Teach(Teaching::Guide("cli".to_owned(), "list".to_owned()))),
-            ("#teach/key/week-3", Route::Teach(Teaching::Paper("week-3".to_owned(), Print::Key))),
+            ("#teach", Route::Teach(TeachRoute::Plan)),
+            ("#teach/worksheet/ghost", Route::Teach(TeachRoute::Paper("ghost".to_owned(), Print::Worksheet))),
+            ("#teach/exam", Route::Teach(TeachRoute::Exams)),
+            ("#teach/exam/2/key", Route::Teach(TeachRoute::Exam(2, Print::Key))),
+            ("#teach/guide/lessons", Route::Teach(TeachRoute::Guide("lessons".to_owned(), String::new()))),
+            ("#teach/guide/cli/list", Route::Teach(TeachRoute::Guide("cli".to_owned(), "list".to_owned()))),
+            ("#teach/key/week-3", Route::Teach(TeachRoute::Paper("week-3".to_owned(), Print::Key))),
             ("#play", Route::Play(PlayRoute::default())),
             ("#play/show", Route::Play(PlayRoute { run: None, is_lecture: true })),
             ("#play/v2:AB", Route::Play(PlayRoute { run: Some("v2:AB".to_owned()), is_lecture: false })),

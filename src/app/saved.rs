@@ -13,7 +13,7 @@ use lightcone_engine::sim::Position;
 use lightcone_words::say;
 use serde::{Deserialize, Serialize};
 
-use crate::drive::Why;
+use crate::drive::SeekReason;
 use crate::history::{Branch, BranchId, History};
 use crate::link::{BadLink, Fields, Link, apply_first_defaults, pack_with_view, unpack_with_view};
 use crate::session::Session;
@@ -51,7 +51,7 @@ impl From<BadLink> for BadSession {
 #[derive(Serialize, Deserialize)]
 struct Saved {
     /// Each branch, as a link to its furthest position and the point at which it forked from its parent.
-    branches: Vec<(Fields, Option<Left>)>,
+    branches: Vec<(Fields, Option<ForkPoint>)>,
     current: u32,
     turn: u64,
     actions: u32,
@@ -61,7 +61,7 @@ struct Saved {
 }
 
 /// The point at which a branch forked, as (parent index, turn, number of earlier actions).
-type Left = (u32, u64, u32);
+type ForkPoint = (u32, u64, u32);
 
 /// Serialises the model's session as text.
 pub fn save(model: &Model) -> String {
@@ -175,6 +175,6 @@ fn restore_with(text: &str, apply_defaults: fn(&mut RunSpec, &mut View)) -> Resu
     model.speed = crate::Speed(Duration(saved.speed));
     model.is_adversary = saved.is_adversary;
     model.left = map_of(saved.left);
-    model.go(Position { turn: saved.turn, actions: saved.actions as usize }, Why::Session);
+    model.go(Position { turn: saved.turn, actions: saved.actions as usize }, SeekReason::Session);
     Ok(model)
 }

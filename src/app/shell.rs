@@ -7,7 +7,7 @@ use lightcone_course::lesson::syllabus::{self, Recap, Topic};
 use crate::Model;
 pub use crate::lesson::{fill_lab, open_switches};
 use crate::practice::Address;
-use crate::route::{Form, PlayRoute, Route, Teaching};
+use crate::route::{Form, PlayRoute, Route, TeachRoute};
 use crate::subject::Subject;
 
 /// The screen shown below the page's header.
@@ -24,7 +24,7 @@ pub enum Screen {
     /// The list of coding challenges.
     Challenges,
     /// A page for teachers.
-    Teach(Teaching),
+    Teach(TeachRoute),
     /// The figure editor.
     Draw {
         /// The figure source supplied by a link, until it is edited.

@@ -11,11 +11,11 @@ use lightcone_words::say;
 
 use crate::acting::lets_happen;
 use crate::comparing::Comparing;
-use crate::drive::Why;
+use crate::drive::SeekReason;
 use crate::finder::Find;
 use crate::history::BranchId;
 use crate::lab::pacing;
-use crate::lab::undo::{self, Earlier};
+use crate::lab::undo::{self, UndoEntry};
 use crate::lesson::{LessonMsg, Quizzing, replay};
 use crate::link::Link;
 use crate::looks::ViewMsg;
@@ -225,7 +225,7 @@ impl Model {
                 (self.speed, self.page.pacing) = (speed, None);
                 self.status = say!("update.speed", speed = speed.says());
             }
-            Msg::Seek(turn) => self.go(after_turn(self.engine(), turn), Why::Turn),
+            Msg::Seek(turn) => self.go(after_turn(self.engine(), turn), SeekReason::Turn),
             Msg::Branch(branch, position) => self.go_to_branch(branch, position),
             Msg::Act(act) => self.by_hand(&act, shown),
             Msg::Network(what) => self.play_network(what),
@@ -362,7 +362,7 @@ impl Model {
 
     /// Restarts the scene with its default seed and settings, and no manual acts.
     fn reset(&mut self) {
-        let (earlier, changes) = (Earlier::before_reset(self), std::mem::take(&mut self.undo));
+        let (earlier, changes) = (UndoEntry::before_reset(self), std::mem::take(&mut self.undo));
         self.pace = Pace::Still;
         self.session.set_ghost(None);
         let scene = self.scene();
@@ -476,7 +476,7 @@ impl Model {
     fn go_to_branch(&mut self, branch: BranchId, position: Position) {
         self.pace = Pace::Still;
         if self.history().branch(branch).is_some() && self.change_session(|it| it.switch_branch(branch)) {
-            self.go(position, Why::Branch(branch));
+            self.go(position, SeekReason::Branch(branch));
         }
     }
 

@@ -15,9 +15,9 @@ use lightcone_course::scenes::{RunSpec, sandbox};
 use lightcone_diagram::Theme;
 
 use crate::batch::Batch;
-use crate::run::{Order, Output, Shared, Until};
+use crate::run::{RunCommand, Output, Shared, Until};
 use crate::{
-    Status, Stop, check, claims, draw, grade, help_examples, import, judge, lint, list, matrix, pack,
+    Status, CliError, check, claims, draw, grade, help_examples, import, judge, lint, list, matrix, pack,
     practice, search, serve, sweep, values, words,
 };
 
@@ -31,30 +31,30 @@ static VERSION: LazyLock<String> =
 pub(crate) enum Command {
     /// Prints the given help or version text.
     Tell(String),
-    Serve(serve::Order),
+    Serve(serve::ServeCommand),
     List {
         scene: Option<String>,
         json: bool,
     },
-    Run(Box<Order>),
+    Run(Box<RunCommand>),
     Claims(Box<Batch>),
     Sweep {
         batch: Box<Batch>,
         json: bool,
         file: Option<PathBuf>,
     },
-    Search(Box<search::Order>),
-    Matrix(Box<matrix::Order>),
-    Import(import::Order),
-    Draw(draw::Order),
-    Practice(practice::Order),
-    Check(check::Order),
+    Search(Box<search::SearchCommand>),
+    Matrix(Box<matrix::MatrixCommand>),
+    Import(import::ImportCommand),
+    Draw(draw::DrawCommand),
+    Practice(practice::PracticeCommand),
+    Check(check::CheckCommand),
     Exercise(judge::Ask),
-    Judge(judge::Order),
-    Grade(grade::Order),
-    Lint(lint::Order),
-    Pack(pack::Order),
-    Words(words::Order),
+    Judge(judge::JudgeCommand),
+    Grade(grade::GradeCommand),
+    Lint(lint::LintCommand),
+    Pack(pack::PackCommand),
+    Words(words::WordsCommand),
 }
 
 impl Command {
@@ -63,7 +63,7 @@ impl Command {
         page: serve::Page,
         out: &mut dyn Write,
         err: &mut dyn Write,
-    ) -> Result<Status, Stop> {
+    ) -> Result<Status, CliError> {
         match self {
             Self::Tell(text) => {
                 out.write_all(text.as_bytes())?;
@@ -103,16 +103,16 @@ impl Command {
 }
 
 /// Parses the command line. The first argument is the program's name.
-pub(crate) fn parse<A: Into<OsString> + Clone>(args: impl IntoIterator<Item = A>) -> Result<Command, Stop> {
+pub(crate) fn parse<A: Into<OsString> + Clone>(args: impl IntoIterator<Item = A>) -> Result<Command, CliError> {
     match Cli::try_parse_from(args) {
         Ok(cli) => cli.command.check(),
         Err(error) => match error.kind() {
             ErrorKind::DisplayHelp | ErrorKind::DisplayVersion => Ok(Command::Tell(error.to_string())),
-            ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => Err(Stop::Refused(
+            ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand => Err(CliError::Refused(
                 "no command was given; choose serve, list, run, claims, sweep, search, matrix, import, draw, practice, check, lint, pack, exercise, judge, grade or words, or see `lightcone --help`"
                     .to_owned(),
             )),
-            _ => Err(Stop::Refused(in_one_sentence(&error.render().to_string()))),
+            _ => Err(CliError::Refused(in_one_sentence(&error.render().to_string()))),
         },
     }
 }
@@ -142,14 +142,14 @@ fn in_one_sentence(text: &str) -> String {
 #[command(name = "lightcone", version = VERSION.as_str(), disable_help_subcommand = true)]
 struct Cli {
     #[command(subcommand)]
-    command: Asked,
+    command: CliCommand,
 }
 
 #[derive(Debug, Subcommand)]
-enum Asked {
+enum CliCommand {
     /// Serve the playground to a browser on this machine
     #[command(after_help = help_examples::SERVE)]
-    Serve(serve::Order),
+    Serve(serve::ServeCommand),
     /// List the scenes, faults, dials, presets, clocks, programs and exercises
     #[command(after_help = help_examples::LIST)]
     List {
@@ -182,36 +182,36 @@ enum Asked {
     Matrix(matrix::Args),
     /// Read a log, reconstruct its causal order and check its clocks; exit with 1 if it has errors
     #[command(after_help = help_examples::IMPORT)]
-    Import(import::Order),
+    Import(import::ImportCommand),
     /// Draw a space-time diagram from a text description or a log
     #[command(after_help = help_examples::DRAW)]
-    Draw(draw::Order),
+    Draw(draw::DrawCommand),
     /// Generate a practice problem on clocks, cuts, snapshots, delivery order, histories or Raft logs
     #[command(after_help = help_examples::PRACTICE)]
-    Practice(practice::Order),
+    Practice(practice::PracticeCommand),
     /// Check a history of operations against consistency or isolation levels; exit with 1 if the requested
     /// level is violated or undecided
     #[command(after_help = help_examples::CHECK)]
-    Check(check::Order),
+    Check(check::CheckCommand),
     /// Print the starter code of an exercise or a puzzle
     #[command(after_help = help_examples::EXERCISE)]
     Exercise(judge::Ask),
     /// Test your solution to an exercise, a challenge or a puzzle; exit with 1 if it fails
     #[command(after_help = help_examples::JUDGE)]
-    Judge(judge::Order),
+    Judge(judge::JudgeCommand),
     /// Grade learners' hand-in files by checking their answers, replaying their goals and testing their
     /// programs
     #[command(after_help = help_examples::GRADE)]
-    Grade(grade::Order),
+    Grade(grade::GradeCommand),
     /// Check lessons, course lists or translations and report problems by line; exit with 1 on errors
     #[command(after_help = help_examples::LINT)]
-    Lint(lint::Order),
+    Lint(lint::LintCommand),
     /// Package a course as one HTML file, a SCORM package or a website; exit with 1 if a lesson has errors
     #[command(after_help = help_examples::PACK)]
-    Pack(pack::Order),
+    Pack(pack::PackCommand),
     /// Print the English strings that need translating for the given lessons
     #[command(after_help = help_examples::WORDS)]
-    Words(words::Order),
+    Words(words::WordsCommand),
 }
 
 #[derive(Debug, Args)]
@@ -282,7 +282,7 @@ struct SettingArgs {
 }
 
 impl SettingArgs {
-    fn spec(&self, scene: Option<&str>, seed: Option<&str>) -> Result<RunSpec, Stop> {
+    fn spec(&self, scene: Option<&str>, seed: Option<&str>) -> Result<RunSpec, CliError> {
         let scene = scene.unwrap_or(sandbox::SCENE.id);
         let spec = values::spec(scene, seed, self.preset.as_deref(), &self.assume, &self.dial)?;
         crate::program::apply(self.program.as_deref(), spec)
@@ -332,8 +332,8 @@ struct RunArgs {
     theme: Option<String>,
 }
 
-impl Asked {
-    fn check(self) -> Result<Command, Stop> {
+impl CliCommand {
+    fn check(self) -> Result<Command, CliError> {
         match self {
             Self::Serve(order) => Ok(Command::Serve(order)),
             Self::Pack(order) => Ok(Command::Pack(order)),
@@ -364,7 +364,7 @@ impl Asked {
             }) => {
                 scene.as_deref().map_or(Ok(()), search::check_scene)?;
                 let spec = settings.spec(scene.as_deref(), seed.as_deref())?;
-                Ok(Command::Search(Box::new(search::Order {
+                Ok(Command::Search(Box::new(search::SearchCommand {
                     turns: search::turns(&spec, seed.is_some(), turns.as_deref())?,
                     spec,
                     json,
@@ -390,7 +390,7 @@ impl Asked {
 }
 
 impl RunArgs {
-    fn check(self) -> Result<Order, Stop> {
+    fn check(self) -> Result<RunCommand, CliError> {
         let until = match (&self.turns, self.until_idle) {
             (Some(text), _) => Until::Turns(values::whole("--turns", text)?),
             (None, true) => Until::Idle,
@@ -398,7 +398,7 @@ impl RunArgs {
         };
         let form = [("--width", self.width.is_some()), ("--theme", self.theme.is_some())];
         if let Some((option, _)) = form.into_iter().find(|(_, is_given)| *is_given && self.svg.is_none()) {
-            return Err(Stop::Refused(format!(
+            return Err(CliError::Refused(format!(
                 "{option} applies only to SVG output; add --svg FILE, or leave it out"
             )));
         }
@@ -418,12 +418,12 @@ impl RunArgs {
         };
         let (spec, shared) = match &self.link {
             Some(text) => {
-                let link = Link::parse(text).map_err(|bad| Stop::Refused(format!("--link: {bad}")))?;
+                let link = Link::parse(text).map_err(|bad| CliError::Refused(format!("--link: {bad}")))?;
                 let shared = Shared::of(&link);
                 (link.spec, Some(shared))
             }
             None => (self.settings.spec(self.scene.as_deref(), self.seed.as_deref())?, None),
         };
-        Ok(Order { spec, shared, until, output, program: self.settings.program })
+        Ok(RunCommand { spec, shared, until, output, program: self.settings.program })
     }
 }

@@ -11,12 +11,12 @@ use lightcone_analysis::history::{Budget, Level};
 use lightcone_formats::Execution;
 
 use crate::waiting::Waiting;
-use crate::{Status, Stop};
+use crate::{Status, CliError};
 use report::Report;
 
 /// The arguments of `check`.
 #[derive(Debug, clap::Args)]
-pub(crate) struct Order {
+pub(crate) struct CheckCommand {
     /// History files, each checked separately, or - for standard input. Accepts Jepsen histories (EDN, JSON
     /// or log), lines such as `P1: W(x)1 R(x)2`, and the output of `lightcone run --json`
     #[arg(value_name = "HISTORY", required = true)]
@@ -44,8 +44,8 @@ pub(crate) struct Order {
     json: bool,
 }
 
-impl Order {
-    pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, Stop> {
+impl CheckCommand {
+    pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
         let wanted = self.level.as_deref().map(level).transpose()?;
         let mut is_kept = true;
         let mut refused = Vec::new();
@@ -53,12 +53,12 @@ impl Order {
             match self.judge_file(file, wanted, out, err) {
                 Ok(holds) => is_kept &= holds,
                 // Continue with the remaining files.
-                Err(Stop::Refused(why)) => refused.push(why),
+                Err(CliError::Refused(why)) => refused.push(why),
                 Err(stop) => return Err(stop),
             }
         }
         match (refused.is_empty(), is_kept) {
-            (false, _) => Err(Stop::Refused(refused.join("\n"))),
+            (false, _) => Err(CliError::Refused(refused.join("\n"))),
             (true, true) => Ok(Status::Done),
             (true, false) => Ok(Status::Failed),
         }
@@ -71,7 +71,7 @@ impl Order {
         wanted: Option<Level>,
         out: &mut dyn Write,
         err: &mut dyn Write,
-    ) -> Result<bool, Stop> {
+    ) -> Result<bool, CliError> {
         let import = input::import(file)?;
         let mut is_kept = true;
         for execution in &import.executions {
@@ -94,13 +94,13 @@ impl Order {
         wanted: Option<Level>,
         out: &mut dyn Write,
         err: &mut dyn Write,
-    ) -> Result<bool, Stop> {
+    ) -> Result<bool, CliError> {
         let history = input::history(self, &name, execution)?;
         let levels = history.levels();
         let asked = wanted.unwrap_or(levels[0]);
         if !levels.contains(&asked) {
             let has = if levels == Level::ISOLATION { "has transactions" } else { "has no transactions" };
-            return Err(Stop::Refused(format!("--level: {name} {has}; choose {}", ids(levels))));
+            return Err(CliError::Refused(format!("--level: {name} {has}; choose {}", ids(levels))));
         }
         let mut report = Report::new(name, &history, execution, asked);
         report.warn(err);
@@ -136,10 +136,10 @@ fn with_progress(what: &str, limit: u64, err: &mut dyn Write, work: impl FnOnce(
     waiting.end();
 }
 
-fn level(id: &str) -> Result<Level, Stop> {
+fn level(id: &str) -> Result<Level, CliError> {
     Level::named(id).ok_or_else(|| {
         let (plain, isolation) = (ids(&Level::OPERATIONS), ids(&Level::ISOLATION));
-        Stop::Refused(format!("--level: there is no level {id:?}; choose {plain}, {isolation}"))
+        CliError::Refused(format!("--level: there is no level {id:?}; choose {plain}, {isolation}"))
     })
 }
 

@@ -12,10 +12,10 @@ use serde::Serialize;
 
 use crate::batch::{Batch, Counts};
 use crate::cancel::Extent;
-use crate::{Status, Stop, say};
+use crate::{Status, CliError, say};
 
 /// Runs the batch and prints the tallies as JSON. Returns `Failed` if a claim is violated or undecided.
-pub(crate) fn carry_out(batch: &Batch, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, Stop> {
+pub(crate) fn carry_out(batch: &Batch, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
     let counted = batch.count();
     let row = |(claim, tally): &(&'static Claim, Tally)| Row {
         counts: Counts::of(claim, tally),

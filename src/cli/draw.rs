@@ -18,12 +18,12 @@ use lightcone_words::controls::printable;
 use crate::files::{self, Files};
 use crate::import::{read_file, tell_skew, tell_unread};
 use crate::run::write_file;
-use crate::{Status, Stop, say, values};
+use crate::{Status, CliError, say, values};
 
 /// The arguments of `draw`.
 #[derive(Debug, clap::Args)]
 #[command(group(clap::ArgGroup::new("figure").required(true)))]
-pub(crate) struct Order {
+pub(crate) struct DrawCommand {
     /// File in Lightcone's figure notation (see www/notation.md), a Mermaid or PlantUML sequence diagram, or
     /// a log that `import` accepts
     file: PathBuf,
@@ -52,8 +52,8 @@ pub(crate) struct Order {
     files: Files,
 }
 
-impl Order {
-    pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, Stop> {
+impl DrawCommand {
+    pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
         let form = [
             ("--width", self.width.is_some()),
             ("--theme", self.theme.is_some()),
@@ -61,7 +61,7 @@ impl Order {
             ("--down", self.down),
         ];
         if let Some((option, _)) = form.into_iter().find(|(_, is_given)| *is_given && self.svg.is_none()) {
-            return Err(Stop::Refused(format!(
+            return Err(CliError::Refused(format!(
                 "{option} applies only to SVG output; add --svg OUT, or leave it out"
             )));
         }
@@ -72,7 +72,7 @@ impl Order {
         if let Some(clock) = clock.filter(|clock| !can_be_told(clock, &drawn.trace)) {
             let others =
                 clocks::ALL.iter().filter(|clock| can_be_told(clock, &drawn.trace)).map(|clock| clock.id);
-            return Err(Stop::Refused(format!(
+            return Err(CliError::Refused(format!(
                 "--clock {}: this clock needs readings of the nodes' own clocks at every event, which {} \
                  does not provide; choose one of {}",
                 clock.id,
@@ -83,7 +83,7 @@ impl Order {
         if self.text {
             let cells = drawn.trace.len().saturating_mul(drawn.trace.nodes());
             limits::check(cells, limits::MAX_TEXT_CELLS, "hosts times events")
-                .map_err(|bad| Stop::Refused(format!("--text: {bad}, or draw it with --svg")))?;
+                .map_err(|bad| CliError::Refused(format!("--text: {bad}, or draw it with --svg")))?;
         }
         if let Some(file) = &self.svg {
             let form = Form { clock, is_vertical: self.down, ..Form::new(width, theme, axis) };
@@ -101,10 +101,10 @@ impl Order {
 
     /// Parses the input file, and returns the execution to draw and its time axis. A figure's title becomes
     /// the execution's name.
-    fn read(&self, err: &mut dyn Write) -> Result<(Execution, Axis), Stop> {
+    fn read(&self, err: &mut dyn Write) -> Result<(Execution, Axis), CliError> {
         let name = self.file.display();
         let bytes = read_file(&self.file)?;
-        let refused = |bad: lightcone_formats::BadLog| Stop::Refused(format!("{name}: {bad}"));
+        let refused = |bad: lightcone_formats::BadLog| CliError::Refused(format!("{name}: {bad}"));
         let text = Text::of_bytes(&bytes).map_err(refused)?;
         if let Some(diagram) = self.choose(&sequence::read(text.whole()), err)? {
             let figure = diagram.figure();
@@ -155,7 +155,7 @@ impl Order {
     }
 
     /// Returns the diagram selected by `--execution`, or the first one by default.
-    fn choose<'d>(&self, diagrams: &'d [Diagram], err: &mut dyn Write) -> Result<Option<&'d Diagram>, Stop> {
+    fn choose<'d>(&self, diagrams: &'d [Diagram], err: &mut dyn Write) -> Result<Option<&'d Diagram>, CliError> {
         let (name, numbered) = (self.file.display(), || (1_usize..).zip(diagrams));
         let entry = |(number, it): (usize, &Diagram)| format!("{number} {:?} (line {})", it.name, it.line);
         let all = Vec::from_iter(numbered().map(entry)).join(", ").replace(" \"\"", "");
@@ -167,7 +167,7 @@ impl Order {
         };
         match numbered().find(|(number, it)| number.to_string() == *wanted || it.name == *wanted) {
             Some((_, diagram)) => Ok(Some(diagram)),
-            None => Err(Stop::Refused(format!(
+            None => Err(CliError::Refused(format!(
                 "--execution {wanted}: {name} has no such diagram; choose one of {all}"
             ))),
         }
@@ -178,7 +178,7 @@ impl Order {
         &self,
         figure: Result<Figure, Vec<Mistake>>,
         err: &mut dyn Write,
-    ) -> Result<(Execution, Axis), Stop> {
+    ) -> Result<(Execution, Axis), CliError> {
         let name = self.file.display();
         match figure {
             Ok(Figure { title, trace }) => {
@@ -189,7 +189,7 @@ impl Order {
                 for mistake in mistakes {
                     say(err, &format!("{name}: {mistake}"));
                 }
-                Err(Stop::Refused(format!("{name}: {last}")))
+                Err(CliError::Refused(format!("{name}: {last}")))
             }
         }
     }

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use lightcone_app::export;
 use lightcone_formats::{Execution, Import, mermaid, shiviz_file};
 
-use crate::Stop;
+use crate::CliError;
 
 /// Maximum number of execution names listed in an error message.
 const MAX_NAMED: usize = 20;
@@ -34,7 +34,7 @@ impl Files {
     }
 
     /// Exports `execution` to the requested file, if any.
-    pub(crate) fn write(&self, execution: &Execution) -> Result<(), Stop> {
+    pub(crate) fn write(&self, execution: &Execution) -> Result<(), CliError> {
         if let Some(file) = &self.run {
             stream_file("--run", file, |out| export::write_log_json(execution, out))?;
         }
@@ -54,25 +54,25 @@ pub(crate) fn stream_file(
     option: &str,
     file: &Path,
     write: impl FnOnce(&mut BufWriter<File>) -> io::Result<()>,
-) -> Result<(), Stop> {
+) -> Result<(), CliError> {
     let done = File::create(file).map(BufWriter::new).and_then(|mut out| {
         write(&mut out)?;
         out.flush()
     });
     done.map_err(|error| {
-        Stop::Refused(format!(
+        CliError::Refused(format!(
             "{option}: {file:?} cannot be written ({error}); check that its folder exists and is writable"
         ))
     })
 }
 
 /// Returns an error unless `import` has exactly one execution, because an output file can hold only one.
-pub(crate) fn check_one(name: &str, import: &Import) -> Result<(), Stop> {
+pub(crate) fn check_one(name: &str, import: &Import) -> Result<(), CliError> {
     if import.executions.len() == 1 {
         return Ok(());
     }
     let names: Vec<String> =
         import.executions.iter().take(MAX_NAMED).map(|it| format!("{:?}", it.name)).collect();
     let names = names.join(", ") + if import.executions.len() > MAX_NAMED { ", …" } else { "" };
-    Err(Stop::Refused(format!("{name} has several executions; choose --execution {names}")))
+    Err(CliError::Refused(format!("{name} has several executions; choose --execution {names}")))
 }

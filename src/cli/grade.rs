@@ -14,11 +14,11 @@ use lightcone_course::lesson::{StagedLesson, id_of};
 use lightcone_judge::{Exercise, SEEDS, Verdict};
 use lightcone_words::controls::printable;
 
-use crate::{Status, Stop, lint, say};
+use crate::{Status, CliError, lint, say};
 
 /// The arguments of `grade`.
 #[derive(Debug, clap::Args)]
-pub(crate) struct Order {
+pub(crate) struct GradeCommand {
     /// Files that learners saved with "Hand in", or folders and zips that contain them
     #[arg(required = true, value_name = "FILES")]
     files: Vec<PathBuf>,
@@ -31,8 +31,8 @@ pub(crate) struct Order {
     lessons: Option<PathBuf>,
 }
 
-impl Order {
-    pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, Stop> {
+impl GradeCommand {
+    pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
         let mut book = files::gather(&self.files, err)?;
         let (course, own) = course(self.lessons.as_deref())?;
         let scope = if self.lessons.is_some() { Scope::All } else { Scope::BuiltIn };
@@ -63,18 +63,18 @@ impl Order {
         out.flush()?;
         match book.rows().iter().filter(|row| row.hand_in.is_err()).count() {
             0 => Ok(Status::Done),
-            damaged => Err(Stop::Refused(format!("files not graded: {damaged} of {}", book.rows().len()))),
+            damaged => Err(CliError::Refused(format!("files not graded: {damaged} of {}", book.rows().len()))),
         }
     }
 }
 
-fn grade_in_all_editions(book: &mut Gradebook, lesson: &StagedLesson) -> Result<(), Stop> {
+fn grade_in_all_editions(book: &mut Gradebook, lesson: &StagedLesson) -> Result<(), CliError> {
     book.grade_lesson(lesson);
     for mut work in book.earlier_work(lesson) {
         if let Some(file) = work.file() {
             let text =
                 lightcone_www::EDITIONS.iter().find(|(path, _)| *path == file).map_or("", |(_, text)| text);
-            let edition = lesson_file::read(&file, text).map_err(|bad| Stop::Refused(bad.to_string()))?;
+            let edition = lesson_file::read(&file, text).map_err(|bad| CliError::Refused(bad.to_string()))?;
             work.book.grade_lesson(&edition);
         }
         book.count_earlier(lesson, work);
@@ -84,7 +84,7 @@ fn grade_in_all_editions(book: &mut Gradebook, lesson: &StagedLesson) -> Result<
 
 /// Returns the course to grade against and the teacher's lesson files. The course is the one that
 /// `serve --lessons` shows for `folder`, or the built-in one by default.
-fn course(folder: Option<&Path>) -> Result<(GradedCourse, Vec<PathBuf>), Stop> {
+fn course(folder: Option<&Path>) -> Result<(GradedCourse, Vec<PathBuf>), CliError> {
     let (mut ids, mut own, mut title) = (Vec::new(), Vec::new(), String::new());
     if let Some(folder) = folder {
         let list = folder.join(List::FILE);
@@ -101,7 +101,7 @@ fn course(folder: Option<&Path>) -> Result<(GradedCourse, Vec<PathBuf>), Stop> {
             }
         } else if own.is_empty() {
             let folder = folder.display();
-            return Err(Stop::Refused(format!(
+            return Err(CliError::Refused(format!(
                 "--lessons: {folder} has no lessons; name the folder of the .md files"
             )));
         } else {
@@ -127,7 +127,7 @@ pub(crate) fn built_in_text(id: &str) -> Option<String> {
 }
 
 /// Loads the lesson `id` from the teacher's files in `own`, falling back to the built-in lessons.
-fn lesson(id: &str, own: &[PathBuf]) -> Result<StagedLesson, Stop> {
+fn lesson(id: &str, own: &[PathBuf]) -> Result<StagedLesson, CliError> {
     let file = own.iter().find(|file| id_of(&file.to_string_lossy()) == id);
     let (name, text) = match (file, built_in_text(id)) {
         (Some(file), _) => (file.display().to_string(), lint::text(file)?),
@@ -135,10 +135,10 @@ fn lesson(id: &str, own: &[PathBuf]) -> Result<StagedLesson, Stop> {
         (None, None) => {
             let list = List::FILE;
             let way_out = lint::puzzle_advice(id).unwrap_or_else(|| format!("add {id}.md"));
-            return Err(Stop::Refused(format!("--lessons: {list} names {id}, which has no file; {way_out}")));
+            return Err(CliError::Refused(format!("--lessons: {list} names {id}, which has no file; {way_out}")));
         }
     };
-    lesson_file::read(&name, &text).map_err(|bad| Stop::Refused(bad.to_string()))
+    lesson_file::read(&name, &text).map_err(|bad| CliError::Refused(bad.to_string()))
 }
 
 /// Prints each learner's totals, followed by failed or initially wrong attempts, challenge results and

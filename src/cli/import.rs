@@ -11,14 +11,14 @@ use lightcone_import::limits::{self, MAX_BYTES};
 use lightcone_words::controls::printable;
 
 use crate::files::{self, Files};
-use crate::{Status, Stop, say};
+use crate::{Status, CliError, say};
 
 /// Maximum number of skipped lines that are reported individually. The rest are only counted.
 const MAX_TOLD: usize = 20;
 
 /// The arguments of `import`.
 #[derive(Debug, clap::Args)]
-pub(crate) struct Order {
+pub(crate) struct ImportCommand {
     /// Log files, or - for standard input; several files are merged into one run
     #[arg(value_name = "LOG", required = true)]
     logs: Vec<PathBuf>,
@@ -42,14 +42,14 @@ pub(crate) struct Order {
     files: Files,
 }
 
-impl From<BadLog> for Stop {
+impl From<BadLog> for CliError {
     fn from(bad: BadLog) -> Self {
         Self::Refused(bad.0)
     }
 }
 
-impl Order {
-    pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, Stop> {
+impl ImportCommand {
+    pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
         let Self { logs, parser, delimiter, fields, execution, json, files } = self;
         let fields = fields_of(&fields)?;
         let options = Options { parser, delimiter, fields, execution };
@@ -73,11 +73,11 @@ impl Order {
 }
 
 /// Parses the values of `--fields`, such as `host=node`.
-fn fields_of(written: &[String]) -> Result<Fields, Stop> {
+fn fields_of(written: &[String]) -> Result<Fields, CliError> {
     let mut fields = Fields::default();
     for text in written {
         let refused = || {
-            Stop::Refused(format!(
+            CliError::Refused(format!(
                 "--fields: {text:?} is not understood; write host=FIELD, clock=FIELD, event=FIELD, \
                  time=FIELD, message=FIELD, cause=FIELD or execution=FIELD, separated by commas"
             ))
@@ -101,7 +101,7 @@ fn fields_of(written: &[String]) -> Result<Fields, Stop> {
 }
 
 /// Imports the log files of one run. Returns their comma-separated names and the imported log.
-pub(crate) fn read_logs(logs: &[PathBuf], options: &Options) -> Result<(String, Import), Stop> {
+pub(crate) fn read_logs(logs: &[PathBuf], options: &Options) -> Result<(String, Import), CliError> {
     let names: Vec<String> = logs.iter().map(|file| file.display().to_string()).collect();
     let (mut bytes, mut total) = (Vec::new(), 0);
     for file in logs {
@@ -114,20 +114,20 @@ pub(crate) fn read_logs(logs: &[PathBuf], options: &Options) -> Result<(String, 
         names.iter().zip(&bytes).map(|(name, bytes)| LogFile { name, bytes }).collect();
     let name = names.join(", ");
     let import = lightcone_import::import_all(&all, options).map_err(|bad| match all.len() {
-        1 => Stop::Refused(format!("{name}: {bad}")),
-        _ => Stop::Refused(bad.0),
+        1 => CliError::Refused(format!("{name}: {bad}")),
+        _ => CliError::Refused(bad.0),
     })?;
     Ok((name, import))
 }
 
 /// Reads a file, or standard input if the path is `-`.
-pub(crate) fn read_file(file: &Path) -> Result<Vec<u8>, Stop> {
+pub(crate) fn read_file(file: &Path) -> Result<Vec<u8>, CliError> {
     read_at_most(file, MAX_BYTES)
 }
 
 /// Reads a file, or standard input for `-`. Fails as soon as the input exceeds `max` bytes, even on an
 /// endless pipe.
-pub(crate) fn read_at_most(file: &Path, max: usize) -> Result<Vec<u8>, Stop> {
+pub(crate) fn read_at_most(file: &Path, max: usize) -> Result<Vec<u8>, CliError> {
     let (name, mut bytes) = (file.display(), Vec::new());
     let limit = max as u64 + 1;
     let read = match file.as_os_str() == "-" {
@@ -138,9 +138,9 @@ pub(crate) fn read_at_most(file: &Path, max: usize) -> Result<Vec<u8>, Stop> {
         }),
     };
     read.map_err(|error| {
-        Stop::Refused(format!("{name} cannot be read ({error}); check the path and permissions"))
+        CliError::Refused(format!("{name} cannot be read ({error}); check the path and permissions"))
     })?;
-    limits::check(bytes.len(), max, "bytes").map_err(|bad| Stop::Refused(format!("{name}: {bad}")))?;
+    limits::check(bytes.len(), max, "bytes").map_err(|bad| CliError::Refused(format!("{name}: {bad}")))?;
     bytes.shrink_to_fit();
     Ok(bytes)
 }

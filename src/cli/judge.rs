@@ -8,12 +8,12 @@ use std::path::PathBuf;
 
 use lightcone_app::{figure, judged};
 use lightcone_diagram::Theme;
-use lightcone_judge::{ALL, Broken, Exercise, Mistake, Report, Run, SEEDS, Test, Verdict};
+use lightcone_judge::{ALL, FailedClaim, Exercise, SourceError, Report, Run, SEEDS, Test, Verdict};
 use serde::Serialize;
 
 use crate::import::read_at_most;
 use crate::run::write_file;
-use crate::{Status, Stop, say, values};
+use crate::{Status, CliError, say, values};
 
 /// The arguments of `exercise`.
 #[derive(Debug, clap::Args)]
@@ -35,7 +35,7 @@ pub(crate) struct Ask {
 const HEAD: &str = "// Judge it:   lightcone judge FILE\n// Compile it: rustc --edition 2024 FILE\n#![crate_type = \"lib\"]\n#![allow(dead_code)]\n\n";
 
 impl Ask {
-    pub(crate) fn carry_out(&self, out: &mut dyn Write) -> Result<Status, Stop> {
+    pub(crate) fn carry_out(&self, out: &mut dyn Write) -> Result<Status, CliError> {
         let id = self.puzzle.as_deref().or(self.exercise.as_deref()).unwrap_or_default();
         let is_asked = self.puzzle.is_some() || self.lesson.is_some();
         if is_asked || Exercise::find(id).is_none() && puzzle::all(None)?.iter().any(|it| it.id == id) {
@@ -56,7 +56,7 @@ const MAX_FILE: usize = 1 << 20;
 
 /// The arguments of `judge`.
 #[derive(Debug, clap::Args)]
-pub(crate) struct Order {
+pub(crate) struct JudgeCommand {
     /// Your program: an edited copy of the output of `lightcone exercise`, or a challenge solution with a
     /// `// workload: NAME` line
     file: PathBuf,
@@ -90,7 +90,7 @@ pub(crate) struct Order {
     svg: Option<PathBuf>,
 }
 
-fn find(id: &str) -> Result<&'static Exercise, Stop> {
+fn find(id: &str) -> Result<&'static Exercise, CliError> {
     Exercise::find(id).ok_or_else(|| {
         let known: Vec<&str> = ALL.iter().map(|exercise| exercise.id).collect();
         let what = if id.is_empty() {
@@ -98,7 +98,7 @@ fn find(id: &str) -> Result<&'static Exercise, Stop> {
         } else {
             format!("there is no exercise {id:?};")
         };
-        Stop::Refused(format!("{what} choose one of {}", known.join(", ")))
+        CliError::Refused(format!("{what} choose one of {}", known.join(", ")))
     })
 }
 
@@ -113,7 +113,7 @@ struct Row<'a> {
     /// The random seed, as a string because JavaScript would round large numbers.
     seed: Option<String>,
     link: String,
-    fault: Option<&'a Mistake>,
+    fault: Option<&'a SourceError>,
     /// The steps of the smallest failing run, if any.
     run: Option<&'a Run>,
     /// The example run, with the timestamps computed by the learner's code.
@@ -130,11 +130,11 @@ impl Row<'_> {
     }
 }
 
-impl Order {
-    pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, Stop> {
+impl JudgeCommand {
+    pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
         let name = self.file.display().to_string();
         let text = String::from_utf8(read_at_most(&self.file, MAX_FILE)?)
-            .map_err(|_| Stop::Refused(format!("{name} is not valid UTF-8; save it in that encoding")))?;
+            .map_err(|_| CliError::Refused(format!("{name} is not valid UTF-8; save it in that encoding")))?;
         if let Some(id) = &self.puzzle {
             return puzzle::judge(&self, id, &text, out);
         }
@@ -145,17 +145,17 @@ impl Order {
             Some(id) => find(id)?,
             None => Exercise::of(&text).ok_or_else(|| {
                 let way = "write `// exercise: lamport` above the program, or add --exercise ID or --puzzle ID; a challenge begins with `// workload: register`";
-                Stop::Refused(format!("{name} does not say which exercise it is for; {way}"))
+                CliError::Refused(format!("{name} does not say which exercise it is for; {way}"))
             })?,
         };
         if let Some(option) = self.seed.as_ref().map(|_| "--seed").or(self.runs.as_ref().map(|_| "--runs")) {
-            return Err(Stop::Refused(format!(
+            return Err(CliError::Refused(format!(
                 "{option} is for a program with a workload; an exercise takes --seeds A..B"
             )));
         }
         if self.all_steps {
             let way = "an exercise's run is always printed in full, so leave it out";
-            return Err(Stop::Refused(format!("--all-steps is for a program with a workload; {way}")));
+            return Err(CliError::Refused(format!("--all-steps is for a program with a workload; {way}")));
         }
         let seeds = self.seeds.as_deref().map_or(Ok(SEEDS), values::seeds)?;
         let report = exercise.report(&text, seeds);
@@ -200,7 +200,7 @@ impl Order {
                     "*Start over* brings that back",
                     &format!("`lightcone exercise {}` prints it", exercise.id),
                 );
-                Err(Stop::Refused(format!("{name}: {shown}")))
+                Err(CliError::Refused(format!("{name}: {shown}")))
             }
         }
     }
@@ -229,8 +229,8 @@ fn row<'a>(exercise: &'static Exercise, text: &str, report: &'a Report) -> Row<'
 }
 
 /// Formats an error with its source line and a caret, in the style of `rustc`.
-fn shown(mistake: &Mistake, text: &str) -> String {
-    let Mistake { line, column, what, help } = mistake;
+fn shown(mistake: &SourceError, text: &str) -> String {
+    let SourceError { line, column, what, help } = mistake;
     let mut shown = if *line > 0 { format!("line {line}, column {column}: {what}") } else { what.clone() };
     if let Some(of) = text.lines().nth((*line as usize).wrapping_sub(1)) {
         let blank: String = of
@@ -272,7 +272,7 @@ fn tell_printed(lines: &[String], out: &mut dyn Write) -> io::Result<()> {
 }
 
 /// Prints a failing run and the claim that it violates.
-fn tell(broken: &Broken, text: &str, out: &mut dyn Write) -> io::Result<()> {
+fn tell(broken: &FailedClaim, text: &str, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{}\n", broken.why)?;
     tell_run(&broken.run, out)?;
     writeln!(out, "\nBroken: {}", broken.claim)?;

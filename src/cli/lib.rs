@@ -82,12 +82,12 @@ fn answer_with_page<A: Into<OsString> + Clone>(
     let out = &mut Escaping(out);
     let command = args::parse(args);
     let done = command.and_then(|command| command.carry_out(page, out, err));
-    let done = done.and_then(|status| out.flush().map(|()| status).map_err(Stop::from));
+    let done = done.and_then(|status| out.flush().map(|()| status).map_err(CliError::from));
     match done {
-        Ok(Status::Done) | Err(Stop::Closed) => 0,
+        Ok(Status::Done) | Err(CliError::Closed) => 0,
         Ok(Status::Failed) => 1,
         Ok(Status::Cancelled) => cancel::STATUS,
-        Err(Stop::Refused(sentence)) => {
+        Err(CliError::Refused(sentence)) => {
             say(err, &sentence);
             2
         }
@@ -101,8 +101,8 @@ fn answer_with_page<A: Into<OsString> + Clone>(
 pub fn check<A: Into<OsString> + Clone>(args: impl IntoIterator<Item = A>) -> Result<(), String> {
     match args::parse(args) {
         Ok(_) => Ok(()),
-        Err(Stop::Refused(sentence)) => Err(sentence),
-        Err(Stop::Closed) => Err("the pipe is closed".to_owned()),
+        Err(CliError::Refused(sentence)) => Err(sentence),
+        Err(CliError::Closed) => Err("the pipe is closed".to_owned()),
     }
 }
 
@@ -116,14 +116,14 @@ enum Status {
 
 /// An error that stops a command early.
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Stop {
+enum CliError {
     /// The request cannot be executed. The message names the location, the invalid value and the fix.
     Refused(String),
     /// The reader of stdout closed the pipe.
     Closed,
 }
 
-impl From<io::Error> for Stop {
+impl From<io::Error> for CliError {
     fn from(error: io::Error) -> Self {
         match error.kind() {
             io::ErrorKind::BrokenPipe => Self::Closed,
@@ -132,7 +132,7 @@ impl From<io::Error> for Stop {
     }
 }
 
-impl From<lightcone_engine::sim::BadSetting> for Stop {
+impl From<lightcone_engine::sim::BadSetting> for CliError {
     fn from(bad: lightcone_engine::sim::BadSetting) -> Self {
         Self::Refused(bad.0)
     }

@@ -13,14 +13,14 @@ use lightcone_course::lesson::syllabus::{self, List};
 use lightcone_course::lesson::{self, Problem, Report};
 
 use crate::import::read_at_most;
-use crate::{Status, Stop};
+use crate::{Status, CliError};
 
 /// Maximum file size in bytes. The lesson parser has its own, lower limit.
 const MAX_FILE: usize = 16 << 20;
 
 /// The arguments of `lint`.
 #[derive(Debug, clap::Args)]
-pub(crate) struct Order {
+pub(crate) struct LintCommand {
     /// A Markdown lesson, a folder of lessons, a course.txt, or a translation folder
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
@@ -33,8 +33,8 @@ pub(crate) struct Order {
     puzzles: bool,
 }
 
-impl Order {
-    pub(crate) fn carry_out(self, out: &mut dyn Write) -> Result<Status, Stop> {
+impl LintCommand {
+    pub(crate) fn carry_out(self, out: &mut dyn Write) -> Result<Status, CliError> {
         let (mut all, mut count) = (Report::new("in all"), 0);
         for path in &crate::wildcards::expand(&self.files) {
             for report in reports(path)? {
@@ -62,7 +62,7 @@ impl Order {
     }
 }
 
-fn reports(path: &Path) -> Result<Vec<Report>, Stop> {
+fn reports(path: &Path) -> Result<Vec<Report>, CliError> {
     if path.join(language::CATALOGUE).is_file() {
         return language::reports(path);
     }
@@ -81,12 +81,12 @@ fn reports(path: &Path) -> Result<Vec<Report>, Stop> {
     Ok(vec![of_lesson(if !path.exists() && saved.is_file() { &saved } else { path })?])
 }
 
-fn of_lesson(file: &Path) -> Result<Report, Stop> {
+fn of_lesson(file: &Path) -> Result<Report, CliError> {
     Ok(lesson_file::lint(&file.display().to_string(), &text(file)?))
 }
 
 /// Lints the lessons in `folder` or its `lessons` subfolder, and its course list if there is one.
-fn of_folder(folder: &Path) -> Result<Vec<Report>, Stop> {
+fn of_folder(folder: &Path) -> Result<Vec<Report>, CliError> {
     let (files, mut reports) = (files_in(&lessons_of(folder))?, Vec::new());
     let id = |file: &Path| lesson::id_of(&file.to_string_lossy());
     for (place, file) in files.iter().enumerate() {
@@ -106,7 +106,7 @@ fn of_folder(folder: &Path) -> Result<Vec<Report>, Stop> {
         reports.extend(stray_lists(folder));
     }
     if reports.is_empty() {
-        return Err(Stop::Refused(format!(
+        return Err(CliError::Refused(format!(
             "{} contains no lessons; name a folder with .md files",
             folder.display()
         )));
@@ -137,7 +137,7 @@ pub(crate) fn stray_lists(site: &Path) -> Vec<Report> {
 }
 
 /// Lints a course list. Returns the report and the paths of the listed lesson files.
-pub(crate) fn of_list(path: &Path) -> Result<(Report, Vec<PathBuf>), Stop> {
+pub(crate) fn of_list(path: &Path) -> Result<(Report, Vec<PathBuf>), CliError> {
     let content = text(path)?;
     let list = List::parse(&content);
     let folder = lessons_of(path.parent().filter(|it| *it != Path::new("")).unwrap_or(Path::new(".")));
@@ -208,7 +208,7 @@ pub(crate) fn lessons_of(folder: &Path) -> PathBuf {
 
 /// Returns the lesson files that a course list can refer to: those in `folder`, then those in its `lessons`
 /// subfolder.
-pub(crate) fn listable_in(folder: &Path) -> Result<Vec<PathBuf>, Stop> {
+pub(crate) fn listable_in(folder: &Path) -> Result<Vec<PathBuf>, CliError> {
     let (mut files, below) = (files_in(folder)?, lessons_of(folder));
     if below != folder {
         files.extend(files_in(&below)?);
@@ -227,9 +227,9 @@ fn is_placeholder(file: &Path) -> bool {
 }
 
 /// Returns the lesson files in `folder`, sorted by name.
-pub(crate) fn files_in(folder: &Path) -> Result<Vec<PathBuf>, Stop> {
+pub(crate) fn files_in(folder: &Path) -> Result<Vec<PathBuf>, CliError> {
     let entries = std::fs::read_dir(folder).map_err(|error| {
-        Stop::Refused(format!("{} cannot be read ({error}); check that the folder exists", folder.display()))
+        CliError::Refused(format!("{} cannot be read ({error}); check that the folder exists", folder.display()))
     })?;
     // Editors and macOS leave files whose names begin with a dot.
     let is_lesson = |name: &str| {
@@ -243,6 +243,6 @@ pub(crate) fn files_in(folder: &Path) -> Result<Vec<PathBuf>, Stop> {
 }
 
 /// Reads a text file, normalising its encoding and line endings.
-pub(crate) fn text(file: &Path) -> Result<String, Stop> {
+pub(crate) fn text(file: &Path) -> Result<String, CliError> {
     Ok(lesson::decode(&read_at_most(file, MAX_FILE)?))
 }

@@ -13,10 +13,10 @@ use lightcone_faults::presets::{self, Preset};
 use lightcone_programs as programs;
 use serde::Serialize;
 
-use crate::{Status, Stop, values};
+use crate::{Status, CliError, values};
 
 /// Prints all scenes, faults, presets, clocks, programs and exercises.
-pub(crate) fn print(json: bool, out: &mut dyn Write) -> Result<Status, Stop> {
+pub(crate) fn print(json: bool, out: &mut dyn Write) -> Result<Status, CliError> {
     if json {
         serde_json::to_writer(&mut *out, &catalogue()).map_err(io::Error::from)?;
         out.write_all(b"\n")?;
@@ -27,7 +27,7 @@ pub(crate) fn print(json: bool, out: &mut dyn Write) -> Result<Status, Stop> {
 }
 
 /// Prints the nodes, events, dials and other names that a lesson can refer to in `scene`.
-pub(crate) fn print_names(scene: &str, json: bool, out: &mut dyn Write) -> Result<Status, Stop> {
+pub(crate) fn print_names(scene: &str, json: bool, out: &mut dyn Write) -> Result<Status, CliError> {
     let run = values::spec(scene, None, None, &[], &[])?;
     let Listing { nodes, events, labels, cards, dials, assumptions, claims } = Listing::of(&run);
     let sections = [

@@ -20,7 +20,7 @@ use serde::Serialize;
 use crate::cancel::{self, Extent};
 use crate::run::write_file;
 use crate::waiting::Waiting;
-use crate::{Status, Stop, values};
+use crate::{Status, CliError, values};
 
 /// The arguments of `matrix`.
 #[derive(Debug, clap::Args)]
@@ -52,7 +52,7 @@ pub(crate) struct Args {
 
 /// The validated arguments of `matrix`.
 #[derive(Debug)]
-pub(crate) struct Order {
+pub(crate) struct MatrixCommand {
     matrix: Matrix,
     output: Output,
 }
@@ -65,17 +65,17 @@ enum Output {
 }
 
 impl Args {
-    pub(crate) fn check(self) -> Result<Order, Stop> {
+    pub(crate) fn check(self) -> Result<MatrixCommand, CliError> {
         let seeds = values::seeds(&self.seeds)?;
         let all = Row::read(lightcone_www::MATRIX)
-            .map_err(|bad| Stop::Refused(format!("www/matrix.txt: {}", bad.0)))?;
+            .map_err(|bad| CliError::Refused(format!("www/matrix.txt: {}", bad.0)))?;
         let rows = if self.row.is_empty() { all } else { chosen(&all, &self.row)? };
         let columns = match (self.pairs, self.column.is_empty()) {
             (true, _) => Column::pairs(),
             (false, true) => Column::singles(),
             (false, false) => {
                 let read = |text: &String| {
-                    Column::read(text).map_err(|bad| Stop::Refused(format!("--column: {}", bad.0)))
+                    Column::read(text).map_err(|bad| CliError::Refused(format!("--column: {}", bad.0)))
                 };
                 self.column.iter().map(read).collect::<Result<_, _>>()?
             }
@@ -83,7 +83,7 @@ impl Args {
         let output = match (self.json, self.svg, &self.theme) {
             (_, None, Some(_)) => {
                 let why = "--theme applies only to SVG output; add --svg FILE, or leave it out";
-                return Err(Stop::Refused(why.to_owned()));
+                return Err(CliError::Refused(why.to_owned()));
             }
             (true, ..) => Output::Json,
             (false, None, None) => Output::Text,
@@ -91,22 +91,22 @@ impl Args {
                 Output::Svg(file, theme.as_deref().map_or(Ok(Theme::Light), values::theme)?)
             }
         };
-        Ok(Order { matrix: Matrix { rows, columns, seeds }, output })
+        Ok(MatrixCommand { matrix: Matrix { rows, columns, seeds }, output })
     }
 }
 
-fn chosen(all: &[Row], ids: &[String]) -> Result<Vec<Row>, Stop> {
+fn chosen(all: &[Row], ids: &[String]) -> Result<Vec<Row>, CliError> {
     let find = |id: &String| {
         all.iter().find(|row| row.id == *id).cloned().ok_or_else(|| {
             let names: Vec<&str> = all.iter().map(|row| row.id.as_str()).collect();
-            Stop::Refused(format!("--row: there is no row {id:?}; choose one of {}", names.join(", ")))
+            CliError::Refused(format!("--row: there is no row {id:?}; choose one of {}", names.join(", ")))
         })
     };
     ids.iter().map(find).collect()
 }
 
-impl Order {
-    pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, Stop> {
+impl MatrixCommand {
+    pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
         let figures = count(&self.matrix, err)?;
         match self.output {
             Output::Text => write_text(&self.matrix, &figures, out)?,

@@ -15,7 +15,7 @@ use lightcone_words::controls::Escaping;
 
 use crate::files::stream_file;
 use crate::serve::{Base, Page};
-use crate::{Status, Stop, lint, say};
+use crate::{Status, CliError, lint, say};
 
 /// Default title for a course whose `course.txt` has none.
 const UNTITLED: &str = "Lightcone";
@@ -23,7 +23,7 @@ const UNTITLED: &str = "Lightcone";
 /// The arguments of `pack`.
 #[derive(Debug, clap::Args)]
 #[command(group(clap::ArgGroup::new("files").required(true).multiple(true)))]
-pub(crate) struct Order {
+pub(crate) struct PackCommand {
     /// Package the lessons listed in this folder's course.txt, which may include built-in ones, or all its
     /// lessons (*.md) if that file is missing (default: the site's existing course)
     #[arg(long, value_name = "DIR")]
@@ -45,20 +45,20 @@ pub(crate) struct Order {
     base_url: Option<String>,
 }
 
-impl Order {
+impl PackCommand {
     pub(crate) fn carry_out(
         self,
         page: Page,
         out: &mut dyn Write,
         err: &mut dyn Write,
-    ) -> Result<Status, Stop> {
+    ) -> Result<Status, CliError> {
         let (wanted, base) = (self.wanted()?, self.base()?);
         let site = match Base::choose(self.site.clone(), page)? {
             Base::Inside(page) => {
                 Files(page.iter().map(|(name, bytes)| ((*name).to_owned(), bytes.to_vec())).collect())
             }
             Base::Folder(folder) => {
-                Files::read(&folder).map_err(|why| Stop::Refused(format!("--site: {why}")))?
+                Files::read(&folder).map_err(|why| CliError::Refused(format!("--site: {why}")))?
             }
         };
         let (course, count, reports) =
@@ -73,11 +73,11 @@ impl Order {
             say(err, "nothing was written; fix the errors above");
             return Ok(Status::Failed);
         }
-        let modified = archive::now().map_err(Stop::Refused)?;
+        let modified = archive::now().map_err(CliError::Refused)?;
         // Build every format before writing, so that an unsupported format leaves no partial output.
         let make = |(option, format, _): &(&str, Format, &Path)| {
             pack(site.clone(), course.as_ref(), *format, modified, base.as_ref())
-                .map_err(|why| Stop::Refused(format!("{option}: {why}")))
+                .map_err(|why| CliError::Refused(format!("{option}: {why}")))
         };
         let made = wanted.iter().map(make).collect::<Result<Vec<_>, _>>()?;
         for ((option, _, file), content) in wanted.iter().zip(&made) {
@@ -92,7 +92,7 @@ impl Order {
         Ok(Status::Done)
     }
 
-    fn base(&self) -> Result<Option<BaseUrl>, Stop> {
+    fn base(&self) -> Result<Option<BaseUrl>, CliError> {
         let parse = |address: &String| match self.zip {
             Some(_) => address.parse(),
             None => Err("this option applies only to a zip; add --zip FILE".to_owned()),
@@ -101,11 +101,11 @@ impl Order {
             .as_ref()
             .map(parse)
             .transpose()
-            .map_err(|why| Stop::Refused(format!("--base-url: {why}")))
+            .map_err(|why| CliError::Refused(format!("--base-url: {why}")))
     }
 
     /// Returns the option name, format and path of each requested output. Fails if two share a path.
-    fn wanted(&self) -> Result<Vec<(&'static str, Format, &Path)>, Stop> {
+    fn wanted(&self) -> Result<Vec<(&'static str, Format, &Path)>, CliError> {
         let all = [
             ("--html", Format::Html, &self.html),
             ("--scorm", Format::Scorm, &self.scorm),
@@ -115,7 +115,7 @@ impl Order {
         for (option, format, file) in all {
             let Some(file) = file.as_deref() else { continue };
             if let Some((other, ..)) = wanted.iter().find(|(.., taken)| *taken == file) {
-                return Err(Stop::Refused(format!(
+                return Err(CliError::Refused(format!(
                     "{other} and {option} both name {file:?}; give each its own file"
                 )));
             }
@@ -127,14 +127,14 @@ impl Order {
 
 /// Loads the course in `folder`. Returns the course, its number of lessons, and lint reports for its list and
 /// custom lessons.
-fn course(folder: &Path, site: &Files) -> Result<(Course, usize, Vec<Report>), Stop> {
+fn course(folder: &Path, site: &Files) -> Result<(Course, usize, Vec<Report>), CliError> {
     let own = lint::listable_in(folder)?;
     let id = |file: &Path| id_of(&file.to_string_lossy());
     let path = folder.join(List::FILE);
     let mut list = if path.is_file() {
         List::parse(&lint::text(&path)?)
     } else if let Some(stray) = lint::stray_lists(folder).first() {
-        return Err(Stop::Refused(format!(
+        return Err(CliError::Refused(format!(
             "--lessons: {} has the wrong name or location; save it as {}",
             stray.name,
             path.display()
@@ -144,7 +144,7 @@ fn course(folder: &Path, site: &Files) -> Result<(Course, usize, Vec<Report>), S
         List::parse(&Vec::from_iter(own.iter().map(|file| id(file)).filter(|id| seen.insert(*id))).join("\n"))
     };
     if list.entries.is_empty() && list.problems.is_empty() {
-        return Err(Stop::Refused(format!(
+        return Err(CliError::Refused(format!(
             "--lessons: {folder:?} has no course; list lessons in its {}, or omit that file and add lessons \
              as NAME.md",
             List::FILE
@@ -160,7 +160,7 @@ fn course(folder: &Path, site: &Files) -> Result<(Course, usize, Vec<Report>), S
             [file] => (file.display().to_string(), lint::text(file)?),
             [one, other, ..] => {
                 let (one, other) = (one.display(), other.display());
-                return Err(Stop::Refused(format!(
+                return Err(CliError::Refused(format!(
                     "{one} and {other} have the same id, {}; rename one",
                     entry.id
                 )));

@@ -11,14 +11,14 @@ use lightcone_diagram::{Theme, svg};
 use serde_json::{Value, json};
 
 use crate::run::write_file;
-use crate::{Status, Stop, values};
+use crate::{Status, CliError, values};
 
 /// The picture's width, in pixels.
 const WIDTH: f64 = 900.0;
 
 /// The arguments of `practice`.
 #[derive(Debug, clap::Args)]
-pub(crate) struct Order {
+pub(crate) struct PracticeCommand {
     /// Kind of problem: lamport, vector, relation, arrows, cut, snapshot, delivery, construct, broadcast,
     /// holdback, history or raft-logs
     kind: String,
@@ -39,10 +39,10 @@ pub(crate) struct Order {
     json: bool,
 }
 
-impl Order {
-    pub(crate) fn carry_out(self, out: &mut dyn Write) -> Result<Status, Stop> {
+impl PracticeCommand {
+    pub(crate) fn carry_out(self, out: &mut dyn Write) -> Result<Status, CliError> {
         let unknown = |what: &str, given: &str, ids: &[&str]| {
-            Stop::Refused(format!("there is no {what} {given:?}; choose one of {}", ids.join(", ")))
+            CliError::Refused(format!("there is no {what} {given:?}; choose one of {}", ids.join(", ")))
         };
         let address = Address {
             kind: Kind::named(&self.kind)

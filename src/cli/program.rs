@@ -5,18 +5,18 @@ use std::path::Path;
 
 use lightcone_course::lesson::decode;
 use lightcone_course::scenes::{RunSpec, sandbox};
-use lightcone_judge::Mistake;
+use lightcone_judge::SourceError;
 
-use crate::{Status, Stop, say};
+use crate::{Status, CliError, say};
 
 /// Maximum file size in bytes. The sandbox has its own, lower limit.
 const MAX_FILE: usize = 1 << 20;
 
 /// Loads the program in `file` into `spec`. Returns `spec` unchanged if there is no file.
-pub(crate) fn apply(file: Option<&Path>, spec: RunSpec) -> Result<RunSpec, Stop> {
+pub(crate) fn apply(file: Option<&Path>, spec: RunSpec) -> Result<RunSpec, CliError> {
     let Some(file) = file else { return Ok(spec) };
     let text = decode(&crate::import::read_at_most(file, MAX_FILE)?);
-    let refused = |mistake| Stop::Refused(located(file, &mistake));
+    let refused = |mistake| CliError::Refused(located(file, &mistake));
     sandbox::check(&text).map_err(refused)?;
     spec.with_program(&text).map_err(refused)
 }
@@ -27,11 +27,11 @@ pub(crate) fn reviewed(
     file: Option<&Path>,
     spec: &RunSpec,
     err: &mut dyn Write,
-    command: impl FnOnce(&mut dyn Write) -> Result<Status, Stop>,
-) -> Result<Status, Stop> {
+    command: impl FnOnce(&mut dyn Write) -> Result<Status, CliError>,
+) -> Result<Status, CliError> {
     let (file, review) = (file.unwrap_or(Path::new("program")), sandbox::Review::of(spec));
     for warning in review.missing_assertion().iter().chain(&review.warnings) {
-        say(err, &located(file, &Mistake { what: format!("warning: {}", warning.what), ..warning.clone() }));
+        say(err, &located(file, &SourceError { what: format!("warning: {}", warning.what), ..warning.clone() }));
     }
     let status = command(err)?;
     review.failed_tests.iter().for_each(|test| say(err, &located(file, test)));
@@ -39,7 +39,7 @@ pub(crate) fn reviewed(
 }
 
 /// Formats an error in the usual compiler style: `paxos.rs:12: …`.
-pub(crate) fn located(file: &Path, Mistake { line, what, help, .. }: &Mistake) -> String {
+pub(crate) fn located(file: &Path, SourceError { line, what, help, .. }: &SourceError) -> String {
     let line = if *line > 0 { format!(":{line}") } else { String::new() };
     let help = if help.is_empty() { String::new() } else { format!("; {help}") };
     format!("{}{line}: {what}{help}", file.display())

@@ -13,11 +13,11 @@ use lightcone_engine::base::Duration;
 use lightcone_engine::sim::{Ended, Engine, MessageState, Position};
 use lightcone_formats::{mermaid, shiviz_file};
 
-use crate::{Status, Stop, say};
+use crate::{Status, CliError, say};
 
 /// The validated arguments of `run`.
 #[derive(Debug)]
-pub(crate) struct Order {
+pub(crate) struct RunCommand {
     pub(crate) spec: RunSpec,
     /// The state saved in the shared link, or `None` without `--link`.
     pub(crate) shared: Option<Shared>,
@@ -81,8 +81,8 @@ pub(crate) enum Output {
     Mermaid(PathBuf),
 }
 
-impl Order {
-    pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, Stop> {
+impl RunCommand {
+    pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
         let mut engine = self.spec.start();
         let compared =
             self.shared.as_ref().map_or(Ok(false), |shared| compare(&mut engine, shared, self.until, err));
@@ -90,7 +90,7 @@ impl Order {
         let link_differs = !matches!(compared, Ok(false));
         let ended = compared.and_then(|_| go(&mut engine, self.until)).err();
         if let Some(Ended::Refused(sentence)) = ended {
-            return Err(Stop::Refused(sentence));
+            return Err(CliError::Refused(sentence));
         }
         let left = engine.tape().actions().len() - engine.actions_done();
         if left > 0 && ended.is_some() {
@@ -133,7 +133,7 @@ impl Order {
     }
 }
 
-impl Order {
+impl RunCommand {
     /// Returns a shareable link to the run's current position.
     fn link(&self, engine: &Engine) -> Link {
         Link {
@@ -153,7 +153,7 @@ impl Order {
 }
 
 /// Writes `text` to `file`. Errors name the command-line `option`.
-pub(crate) fn write_file(option: &str, file: &Path, text: &[u8]) -> Result<(), Stop> {
+pub(crate) fn write_file(option: &str, file: &Path, text: &[u8]) -> Result<(), CliError> {
     crate::files::stream_file(option, file, |out| out.write_all(text))
 }
 

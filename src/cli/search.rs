@@ -22,7 +22,7 @@ use serde::Serialize;
 
 use crate::run::write_file;
 use crate::waiting::Waiting;
-use crate::{Status, Stop, cancel, say, values};
+use crate::{Status, CliError, cancel, say, values};
 use calls::Call;
 
 /// Number of states expanded between checks for Ctrl-C.
@@ -30,7 +30,7 @@ const SLICE: usize = 256;
 
 /// The validated arguments of `search`.
 #[derive(Debug)]
-pub(crate) struct Order {
+pub(crate) struct SearchCommand {
     pub(crate) spec: RunSpec,
     /// Maximum total number of turns when searching a program, or `None` for the default.
     pub(crate) turns: Option<u64>,
@@ -104,7 +104,7 @@ pub(crate) struct Step {
 }
 
 /// Returns an error unless `id` names a searchable scene.
-pub(crate) fn check_scene(id: &str) -> Result<(), Stop> {
+pub(crate) fn check_scene(id: &str) -> Result<(), CliError> {
     match scenes::find(id) {
         Some(scene) if searcher::is_searchable(scene) => Ok(()),
         _ => Err(unsearchable(id)),
@@ -112,30 +112,30 @@ pub(crate) fn check_scene(id: &str) -> Result<(), Stop> {
 }
 
 /// Parses `--turns`. Rejects both `--turns` and `--seed` if the search is not random.
-pub(crate) fn turns(spec: &RunSpec, has_seed: bool, text: Option<&str>) -> Result<Option<u64>, Stop> {
+pub(crate) fn turns(spec: &RunSpec, has_seed: bool, text: Option<&str>) -> Result<Option<u64>, CliError> {
     if spec.program().is_none() && (has_seed || text.is_some()) {
         let id = spec.scene.id;
-        return Err(Stop::Refused(format!(
+        return Err(CliError::Refused(format!(
             "--seed and --turns apply only with --program; the search of {id} is not random, so leave them \
              out"
         )));
     }
     match text.map(|text| values::whole("--turns", text)).transpose()? {
         Some(0) => {
-            Err(Stop::Refused("--turns: a search needs at least 1 turn; try --turns 1000000".to_owned()))
+            Err(CliError::Refused("--turns: a search needs at least 1 turn; try --turns 1000000".to_owned()))
         }
         turns => Ok(turns),
     }
 }
 
-fn unsearchable(id: &str) -> Stop {
+fn unsearchable(id: &str) -> CliError {
     let ids: Vec<&str> =
         scenes::ALL.iter().filter(|it| searcher::is_searchable(it)).map(|it| it.id).collect();
-    Stop::Refused(format!("{id:?} is not a searchable scene; choose one of {}", ids.join(", ")))
+    CliError::Refused(format!("{id:?} is not a searchable scene; choose one of {}", ids.join(", ")))
 }
 
-impl Order {
-    pub(crate) fn carry_out(&self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, Stop> {
+impl SearchCommand {
+    pub(crate) fn carry_out(&self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, CliError> {
         let scene = self.spec.scene;
         let mut orders =
             self.moves.as_ref().map(|moves| orders::AllOrders::new(&self.spec, moves)).transpose()?;
@@ -207,9 +207,9 @@ pub(crate) fn replay(
     turns: usize,
     is_shortest: bool,
     svg: Option<&Path>,
-) -> Result<Found, Stop> {
+) -> Result<Found, CliError> {
     let reached = Until::Claim { claim: claim.id, holds: false }.reach(&run).ok_or_else(|| {
-        Stop::Refused(format!("the run that was found does not break {}; please report this", claim.id))
+        CliError::Refused(format!("the run that was found does not break {}; please report this", claim.id))
     })?;
     let (engine, told) = (&reached.engine, Counterexample::of_found(&run));
     let mut view = figure::first_view(run.scene, engine);

@@ -8,7 +8,7 @@ use std::path::PathBuf;
 
 use lightcone_server::{Content, Server, Site};
 
-use crate::{Status, Stop, lint, say};
+use crate::{Status, CliError, lint, say};
 
 /// The site embedded in the program, as each file's path and contents. Empty without the `page` feature.
 pub(crate) type Page = &'static [(&'static str, &'static [u8])];
@@ -21,7 +21,7 @@ const WAY_TO_A_SITE: &str =
 
 /// The arguments of `serve`.
 #[derive(Debug, clap::Args)]
-pub(crate) struct Order {
+pub(crate) struct ServeCommand {
     /// Serve the built site in this folder instead of the one embedded in the program
     #[arg(long, value_name = "DIR")]
     site: Option<PathBuf>,
@@ -36,17 +36,17 @@ pub(crate) struct Order {
     open: bool,
 }
 
-impl Order {
+impl ServeCommand {
     /// Runs the web server. Returns only if the server cannot start.
     pub(crate) fn carry_out(
         self,
         page: Page,
         out: &mut dyn Write,
         err: &mut dyn Write,
-    ) -> Result<Status, Stop> {
+    ) -> Result<Status, CliError> {
         let base = Base::choose(self.site, page)?;
         let lessons = self.lessons.map(Lessons::open).transpose()?;
-        let server = Server::bind(self.port).map_err(Stop::Refused)?;
+        let server = Server::bind(self.port).map_err(CliError::Refused)?;
         if let Some(Lessons(folder)) = lessons.as_ref().filter(|it| it.names().is_empty()) {
             say(err, &format!("--lessons: {folder:?} has no lesson yet; save one there as NAME.md"));
         }
@@ -72,13 +72,13 @@ pub(crate) enum Base {
 }
 
 impl Base {
-    pub(crate) fn choose(site: Option<PathBuf>, page: Page) -> Result<Self, Stop> {
+    pub(crate) fn choose(site: Option<PathBuf>, page: Page) -> Result<Self, CliError> {
         match site {
             Some(folder) if folder.join("index.html").is_file() => Ok(Self::Folder(folder)),
-            Some(folder) => Err(Stop::Refused(format!(
+            Some(folder) => Err(CliError::Refused(format!(
                 "--site: {folder:?} has no index.html; name the folder of a built page: {WAY_TO_A_SITE}"
             ))),
-            None if page.is_empty() => Err(Stop::Refused(format!(
+            None if page.is_empty() => Err(CliError::Refused(format!(
                 "this program was built without the page; install it with `--features page`, or give --site DIR: {WAY_TO_A_SITE}"
             ))),
             None => Ok(Self::Inside(page)),
@@ -99,10 +99,10 @@ impl Base {
 struct Lessons(PathBuf);
 
 impl Lessons {
-    fn open(folder: PathBuf) -> Result<Self, Stop> {
+    fn open(folder: PathBuf) -> Result<Self, CliError> {
         match fs::read_dir(&folder) {
             Ok(_) => Ok(Self(folder)),
-            Err(why) => Err(Stop::Refused(format!(
+            Err(why) => Err(CliError::Refused(format!(
                 "--lessons: {folder:?} cannot be read ({why}); name the folder that holds the .md files"
             ))),
         }

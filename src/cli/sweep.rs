@@ -14,7 +14,7 @@ use serde::Serialize;
 
 use crate::batch::{Batch, Counted, Counts};
 use crate::cancel::Extent;
-use crate::{Status, Stop};
+use crate::{Status, CliError};
 
 /// Runs the batch and prints the results as JSON or text.
 pub(crate) fn carry_out(
@@ -22,7 +22,7 @@ pub(crate) fn carry_out(
     json: bool,
     out: &mut dyn Write,
     err: &mut dyn Write,
-) -> Result<Status, Stop> {
+) -> Result<Status, CliError> {
     let counted = batch.count();
     if json {
         write_json(batch, &counted, out)?;

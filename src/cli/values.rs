@@ -12,7 +12,7 @@ use lightcone_engine::clocks::{self, ClockEntry};
 use lightcone_engine::sim::{Settings, Tape};
 use lightcone_faults::presets;
 
-use crate::Stop;
+use crate::CliError;
 
 /// Maximum number of seeds in a batch, so that a typo cannot start an extremely long job.
 const MAX_SEEDS: u64 = 1_000_000;
@@ -21,9 +21,9 @@ const MAX_SEEDS: u64 = 1_000_000;
 const WIDTHS: RangeInclusive<u32> = 320..=10_000;
 
 /// Parses the value of `option` as a non-negative integer.
-pub(crate) fn whole(option: &str, text: &str) -> Result<u64, Stop> {
+pub(crate) fn whole(option: &str, text: &str) -> Result<u64, CliError> {
     text.parse().map_err(|_| {
-        Stop::Refused(format!(
+        CliError::Refused(format!(
             "{option}: {text:?} is not a whole number; choose one from 0 to {}, such as {option} 7",
             u64::MAX
         ))
@@ -31,9 +31,9 @@ pub(crate) fn whole(option: &str, text: &str) -> Result<u64, Stop> {
 }
 
 /// Parses a non-empty seed range `A..B`, which excludes `B`.
-pub(crate) fn seeds(text: &str) -> Result<Range<u64>, Stop> {
+pub(crate) fn seeds(text: &str) -> Result<Range<u64>, CliError> {
     let refused = |why: String| {
-        Err(Stop::Refused(format!("--seeds: {text:?} {why}; write A..B such as 0..100, which excludes 100")))
+        Err(CliError::Refused(format!("--seeds: {text:?} {why}; write A..B such as 0..100, which excludes 100")))
     };
     let Some((first, end)) = text.split_once("..") else { return refused("is not a range".to_owned()) };
     let (Ok(first), Ok(end)) = (first.parse::<u64>(), end.parse::<u64>()) else {
@@ -56,7 +56,7 @@ pub(crate) fn spec(
     preset: Option<&str>,
     assume: &[String],
     dial: &[String],
-) -> Result<RunSpec, Stop> {
+) -> Result<RunSpec, CliError> {
     let seed = seed.map(|text| whole("--seed", text)).transpose()?.map(Seed);
     let mut spec = RunSpec::new(scene, seed, Settings::default(), Tape::default())?;
     let base = preset.map(preset_settings).transpose()?.unwrap_or_default();
@@ -73,15 +73,15 @@ pub(crate) fn spec(
             return Err(twice("--dial", name));
         }
     }
-    spec.set(base.overlaid(&settings)).map_err(|bad| Stop::Refused(format!("--assume: {bad}")))?;
+    spec.set(base.overlaid(&settings)).map_err(|bad| CliError::Refused(format!("--assume: {bad}")))?;
     Ok(spec)
 }
 
 /// Parses `--width`, a figure's width in pixels.
-pub(crate) fn width(text: &str) -> Result<f64, Stop> {
+pub(crate) fn width(text: &str) -> Result<f64, CliError> {
     match text.parse() {
         Ok(width) if WIDTHS.contains(&width) => Ok(f64::from(width)),
-        Ok(_) | Err(_) => Err(Stop::Refused(format!(
+        Ok(_) | Err(_) => Err(CliError::Refused(format!(
             "--width: {text:?} is not a width in pixels from {} to {}; choose one, such as --width 960",
             WIDTHS.start(),
             WIDTHS.end()
@@ -90,32 +90,32 @@ pub(crate) fn width(text: &str) -> Result<f64, Stop> {
 }
 
 /// Looks up the clock named by `--clock`.
-pub(crate) fn clock(id: &str) -> Result<&'static ClockEntry, Stop> {
+pub(crate) fn clock(id: &str) -> Result<&'static ClockEntry, CliError> {
     clocks::find(id).ok_or_else(|| {
         let ids: Vec<&str> = clocks::ALL.iter().map(|clock| clock.id).collect();
-        Stop::Refused(format!("--clock: there is no clock {id:?}; choose one of {}", ids.join(", ")))
+        CliError::Refused(format!("--clock: there is no clock {id:?}; choose one of {}", ids.join(", ")))
     })
 }
 
 /// Parses `--theme`, which must be `light` or `dark`.
-pub(crate) fn theme(text: &str) -> Result<Theme, Stop> {
+pub(crate) fn theme(text: &str) -> Result<Theme, CliError> {
     match text {
         "light" => Ok(Theme::Light),
         "dark" => Ok(Theme::Dark),
-        _ => Err(Stop::Refused(format!("--theme: there is no theme {text:?}; choose light or dark"))),
+        _ => Err(CliError::Refused(format!("--theme: there is no theme {text:?}; choose light or dark"))),
     }
 }
 
-fn preset_settings(id: &str) -> Result<Settings, Stop> {
+fn preset_settings(id: &str) -> Result<Settings, CliError> {
     presets::find(id).map(presets::Preset::settings).ok_or_else(|| {
         let ids: Vec<&str> = presets::ALL.iter().map(|preset| preset.id).collect();
-        Stop::Refused(format!("--preset: there is no preset {id:?}; choose one of {}", ids.join(", ")))
+        CliError::Refused(format!("--preset: there is no preset {id:?}; choose one of {}", ids.join(", ")))
     })
 }
 
-fn assumption(text: &str) -> Result<(&str, bool), Stop> {
+fn assumption(text: &str) -> Result<(&str, bool), CliError> {
     let refused = |why: &str| {
-        Err(Stop::Refused(format!(
+        Err(CliError::Refused(format!(
             "--assume: {text:?} {why}; write ID=true or ID=false, such as reliable=false (turning an \
              assumption off injects its fault)"
         )))
@@ -128,9 +128,9 @@ fn assumption(text: &str) -> Result<(&str, bool), Stop> {
     }
 }
 
-fn dial_value<'t>(spec: &RunSpec, text: &'t str) -> Result<(&'t str, i64), Stop> {
+fn dial_value<'t>(spec: &RunSpec, text: &'t str) -> Result<(&'t str, i64), CliError> {
     let Some((name, value)) = text.split_once('=') else {
-        return Err(Stop::Refused(format!(
+        return Err(CliError::Refused(format!(
             "--dial: {text:?} has no value; write ID.DIAL=VALUE, such as reliable.loss=70000"
         )));
     };
@@ -139,26 +139,26 @@ fn dial_value<'t>(spec: &RunSpec, text: &'t str) -> Result<(&'t str, i64), Stop>
     if name.contains('.') && value.ends_with(['s', '%']) {
         let mut settings = Settings::default();
         read_setting(spec, name, value, &mut settings)
-            .map_err(|why| Stop::Refused(format!("--dial: {why}")))?;
+            .map_err(|why| CliError::Refused(format!("--dial: {why}")))?;
         return Ok((name, settings.dials[name]));
     }
-    let place = |bad| Stop::Refused(format!("--dial: {bad}"));
+    let place = |bad| CliError::Refused(format!("--dial: {bad}"));
     let (owner, dial) = spec.find_dial(name).map_err(place)?;
     let value = parse_dial(dial, owner, value).map_err(place)?;
     Ok((name, value))
 }
 
-fn twice(option: &str, id: &str) -> Stop {
-    Stop::Refused(format!("{option}: {id:?} is set twice; set it once"))
+fn twice(option: &str, id: &str) -> CliError {
+    CliError::Refused(format!("{option}: {id:?} is set twice; set it once"))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn refusal<T: std::fmt::Debug>(result: Result<T, Stop>) -> String {
+    fn refusal<T: std::fmt::Debug>(result: Result<T, CliError>) -> String {
         match result {
-            Err(Stop::Refused(sentence)) => sentence,
+            Err(CliError::Refused(sentence)) => sentence,
             other => panic!("this should be refused: {other:?}"),
         }
     }

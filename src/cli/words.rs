@@ -13,7 +13,7 @@ use lightcone_course::scenes;
 use lightcone_words::{Catalogue, entries};
 
 use crate::lint::{self, text};
-use crate::{Status, Stop};
+use crate::{Status, CliError};
 
 const HEAD: &str = "\
 # Save this as languages/CODE/words.txt, and translate what follows the first \": \" of each line. Keep each {placeholder}, and
@@ -40,7 +40,7 @@ pub(crate) type File = (String, String);
 
 /// The arguments of `words`.
 #[derive(Debug, clap::Args)]
-pub(crate) struct Order {
+pub(crate) struct WordsCommand {
     /// A built-in lesson's id, a lesson file, a folder of lessons, or a course.txt (default: print all
     /// strings)
     #[arg(value_name = "LESSON")]
@@ -53,8 +53,8 @@ pub(crate) struct Order {
     missing_in: Option<PathBuf>,
 }
 
-impl Order {
-    pub(crate) fn carry_out(self, out: &mut dyn Write) -> Result<Status, Stop> {
+impl WordsCommand {
+    pub(crate) fn carry_out(self, out: &mut dyn Write) -> Result<Status, CliError> {
         let own = self.missing_in.map(|it| text(&if it.is_file() { it } else { it.join("words.txt") }));
         let own = own.transpose()?.unwrap_or_default();
         let mut files = Vec::new();
@@ -63,7 +63,7 @@ impl Order {
         }
         files.extend(syllabus::core_path().filter(|_| self.core).filter_map(|topic| built_in(topic.id)));
         for (name, text) in &files {
-            lesson_file::read(name, text).map_err(|bad| Stop::Refused(bad.0))?;
+            lesson_file::read(name, text).map_err(|bad| CliError::Refused(bad.0))?;
         }
         let english = english();
         let mut names: BTreeSet<&str> = match files.is_empty() {
@@ -129,31 +129,31 @@ fn built_in(id: &str) -> Option<File> {
     Some((format!("{id}.md"), crate::grade::built_in_text(id)?))
 }
 
-fn files_of(path: &Path) -> Result<Vec<File>, Stop> {
+fn files_of(path: &Path) -> Result<Vec<File>, CliError> {
     let read = |file: &PathBuf| Ok((file.display().to_string(), text(file)?));
     let name = path.to_string_lossy();
     let files: Vec<File> = if let Some(file) = built_in(&name).filter(|_| !path.is_file()) {
         vec![file]
     } else if path.is_dir() {
-        lint::files_in(&lint::lessons_of(path))?.iter().map(read).collect::<Result<_, Stop>>()?
+        lint::files_in(&lint::lessons_of(path))?.iter().map(read).collect::<Result<_, CliError>>()?
     } else if path.file_name().is_some_and(|name| name.eq_ignore_ascii_case(List::FILE)) {
         let (report, own) = lint::of_list(path)?;
         if let Some(error) = report.problems.iter().find(|it| it.is_error) {
-            return Err(Stop::Refused(format!("{name}, line {}: {}", error.line, error.text)));
+            return Err(CliError::Refused(format!("{name}, line {}: {}", error.line, error.text)));
         }
         let is_own =
             |id: &str| own.iter().any(|it| lightcone_course::lesson::id_of(&it.to_string_lossy()) == id);
         let listed = List::parse(&text(path)?).entries;
         let built_in = listed.iter().filter(|it| !is_own(it.id)).filter_map(|it| built_in(it.id));
-        own.iter().map(read).chain(built_in.map(Ok)).collect::<Result<_, Stop>>()?
+        own.iter().map(read).chain(built_in.map(Ok)).collect::<Result<_, CliError>>()?
     } else if path.exists() {
         vec![read(&path.to_owned())?]
     } else {
         let way_out = "write a lesson's id as in its address, such as thruster, or name its file";
-        return Err(Stop::Refused(format!("there is no lesson {name:?}; {way_out}")));
+        return Err(CliError::Refused(format!("there is no lesson {name:?}; {way_out}")));
     };
     if files.is_empty() {
-        return Err(Stop::Refused(format!(
+        return Err(CliError::Refused(format!(
             "{name} contains no lessons; name a lesson, or omit the argument to print the whole catalogue"
         )));
     }

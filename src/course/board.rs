@@ -13,13 +13,13 @@ use std::ops::Range;
 
 use lightcone_engine::base::{Duration, EventId, MessageId, NodeId};
 use lightcone_engine::sim::{Act, Engine, EventKind, InFlight, MessageRef};
-use lightcone_exercises::Mistake;
+use lightcone_exercises::SourceError;
 use lightcone_words::{say, translated};
 
 pub use self::budget::Budget;
-pub use self::continuation::{Close, Continuation};
-pub(crate) use self::moves::Key;
-pub use self::moves::{Move, Verb};
+pub use self::continuation::{FailureEnding, Continuation};
+pub(crate) use self::moves::MoveKey;
+pub use self::moves::{Move, MoveKind};
 pub use self::script::Cue;
 use crate::scenes::sandbox::turns::{Lines, Turns};
 use crate::scenes::{RunSpec, on_board, sandbox};
@@ -38,7 +38,7 @@ pub struct Board {
     engine: Engine,
     columns: Vec<Column>,
     max_moves: usize,
-    close: Close,
+    close: FailureEnding,
 }
 
 /// A played move with its effects, drawn as one column of the diagram.
@@ -59,7 +59,7 @@ pub struct Column {
     pub notes: Vec<String>,
     /// The trace indices of the events that the move caused.
     pub events: Range<usize>,
-    pub(crate) key: Key,
+    pub(crate) key: MoveKey,
 }
 
 /// A message as shown to the player. Each duplicate is a separate value.
@@ -90,7 +90,7 @@ impl Board {
             engine,
             columns: Vec::new(),
             max_moves: MAX_MOVES,
-            close: Close::Halt,
+            close: FailureEnding::Halt,
         };
         board.check_end();
         board
@@ -243,7 +243,7 @@ impl Board {
     }
 
     /// Returns the line and message of the program's failed assertion, if any.
-    pub fn harm(&self) -> Option<Mistake> {
+    pub fn harm(&self) -> Option<SourceError> {
         let (_, mistake) = sandbox::failure(&self.engine)?;
         let what = sandbox::story::without_frame(&mistake.what);
         // An assertion without a message has only Rust's default text, so reword that.
@@ -251,7 +251,7 @@ impl Board {
             Some((_, values)) => say!("board.comparison", line = mistake.line, values),
             None => what,
         };
-        Some(Mistake { what, ..mistake })
+        Some(SourceError { what, ..mistake })
     }
 
     /// Returns the program lines executed by the move at index `column`.
@@ -300,7 +300,7 @@ impl Board {
 
     /// Returns the key that identifies a legal move by its effect, so that it can be matched with the
     /// solver's moves.
-    pub(crate) fn key(&self, offer: Move) -> Key {
+    pub(crate) fn key(&self, offer: Move) -> MoveKey {
         let (trace, packets) = (self.engine.trace(), self.engine.in_flight());
         let place = offer.message().and_then(|name| packets.iter().position(|it| it.name == name));
         let message = place.map(|place| {
@@ -312,7 +312,7 @@ impl Board {
             (from, payload.into(), (0..place).filter(|other| content(*other) == content(place)).count())
         });
         let timer = if let Move::Ring(node) = offer { self.earliest_timer(node) } else { None };
-        Key { verb: offer.verb(), node: offer.node(), message, timer }
+        MoveKey { verb: offer.verb(), node: offer.node(), message, timer }
     }
 }
 

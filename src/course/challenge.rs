@@ -9,6 +9,6 @@ pub use crate::explore::searcher::submission::{
 };
 pub use crate::scenes::sandbox::workload::calls::Call;
 pub use crate::scenes::sandbox::workload::referee::{
-    Breach, BreachKind, Detail, calls, is_judged_in_full, judge,
+    Breach, BreachKind, RunDetail, calls, is_judged_in_full, judge,
 };
 pub use crate::scenes::sandbox::workload::{WORKLOADS, Workload};

@@ -10,10 +10,10 @@ mod replay;
 use lightcone_engine::base::NodeId;
 
 pub use self::guarded::variation_in_words;
-pub use self::lint::{Examined, lint_puzzles};
-pub use self::referee::{Attack, CureVerdict, Referee, has_handler_failed};
+pub use self::lint::{SearchedProgram, lint_puzzles};
+pub use self::referee::{Attack, FixVerdict, FixVerifier, has_handler_failed};
 pub use self::replay::Replay;
-use crate::board::{Board, Column, Verb};
+use crate::board::{Board, Column, MoveKind};
 use crate::lesson::puzzle::{Mark, Version, run_of};
 
 /// Plays a fault-free run from `start`. Messages are delivered oldest first, and a timer fires only when no
@@ -21,7 +21,7 @@ use crate::lesson::puzzle::{Mark, Version, run_of};
 pub fn healthy(start: &Board) -> Board {
     let mut board = start.clone();
     while let Some(next) =
-        board.offers().into_iter().find(|it| matches!(it.verb(), Verb::Deliver | Verb::Ring))
+        board.offers().into_iter().find(|it| matches!(it.verb(), MoveKind::Deliver | MoveKind::Ring))
         && board.play(next).is_ok()
     {}
     board

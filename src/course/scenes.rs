@@ -276,7 +276,7 @@ impl RunSpec {
     /// # Errors
     /// Fails if `with_program` does.
     #[doc(hidden)]
-    pub fn with_linked_program(self, text: &str) -> Result<Self, lightcone_exercises::Mistake> {
+    pub fn with_linked_program(self, text: &str) -> Result<Self, lightcone_exercises::SourceError> {
         match entry(self.scene.id).and_then(|entry| entry.with_program) {
             Some(with_program) => with_program(self, text),
             None => Ok(self),

@@ -14,7 +14,7 @@ use lightcone_words::say;
 pub use self::fuse::{Fuse, FuseSet};
 use self::pictogram::State;
 pub use self::ribbon::Ribbon;
-use crate::layout::{Sheet, Text, Tie};
+use crate::layout::{PictureBuilder, Text, LabelAttachment};
 use crate::shape::{Figure, Font, Handle, Point, Shape, Style};
 use crate::source::flight_time;
 use crate::{ArrowKind, Axis, Colour, Stage, Tone};
@@ -61,7 +61,7 @@ pub fn handles(stage: &Stage) -> &[Handle] {
 }
 
 /// Lays out the timeout indicators and icons, and reserves their space so that labels avoid them.
-pub(crate) fn lay(sheet: &mut Sheet<'_>) {
+pub(crate) fn lay(sheet: &mut PictureBuilder<'_>) {
     let aids = &sheet.staging.aids;
     aids.fuses.iter().for_each(|set| fuse::lay(sheet, set));
     let (trace, frame) = (sheet.source.trace, sheet.frame);
@@ -89,14 +89,14 @@ pub(crate) fn lay(sheet: &mut Sheet<'_>) {
 }
 
 /// Widens message arrows into ribbons. The arrows must already be laid out.
-pub(crate) fn lay_ribbons(sheet: &mut Sheet<'_>) {
+pub(crate) fn lay_ribbons(sheet: &mut PictureBuilder<'_>) {
     if sheet.frame.axis == Axis::TrueTime && sheet.is_outside() {
         ribbon::lay(sheet, &sheet.staging.aids.ribbons);
     }
 }
 
 /// Lays out the deadline and the drag handles on message arrivals.
-pub(crate) fn lay_on_arrows(sheet: &mut Sheet<'_>) {
+pub(crate) fn lay_on_arrows(sheet: &mut PictureBuilder<'_>) {
     let staging = sheet.staging;
     if sheet.frame.axis != Axis::TrueTime || !sheet.is_outside() {
         return;
@@ -109,7 +109,7 @@ pub(crate) fn lay_on_arrows(sheet: &mut Sheet<'_>) {
     }
 }
 
-fn deadline(sheet: &mut Sheet<'_>, at: TrueTime) {
+fn deadline(sheet: &mut PictureBuilder<'_>, at: TrueTime) {
     let (frame, x) = (sheet.frame, sheet.frame.x(at.0 as f64));
     let outer = sheet.rows.first().copied().zip(sheet.rows.last().copied());
     let Some((first, last)) = outer.filter(|_| (frame.left..=frame.right + 0.5).contains(&x)) else { return };
@@ -127,13 +127,13 @@ fn deadline(sheet: &mut Sheet<'_>, at: TrueTime) {
     sheet.insist(
         &[text],
         &places,
-        Tie { feet: &[Point::new(x, last.y + 10.0)], ..Tie::default() },
+        LabelAttachment { feet: &[Point::new(x, last.y + 10.0)], ..LabelAttachment::default() },
         places[1],
     );
 }
 
 /// Draws a knob on each message arrival to show that it can be dragged.
-fn grips(sheet: &mut Sheet<'_>) {
+fn grips(sheet: &mut PictureBuilder<'_>) {
     let (frame, picture) = (sheet.frame, &sheet.picture);
     let radius = if frame.gap < 100.0 { 8.0 } else { 10.0 };
     let mut knobs = Vec::new();
@@ -155,7 +155,7 @@ fn grips(sheet: &mut Sheet<'_>) {
 }
 
 /// Returns the coordinate of time `at` on a node's lane, or `None` if the axis does not show physical time.
-fn along(sheet: &Sheet<'_>, node: NodeId, at: TrueTime) -> Option<f64> {
+fn along(sheet: &PictureBuilder<'_>, node: NodeId, at: TrueTime) -> Option<f64> {
     match sheet.frame.axis {
         Axis::TrueTime => Some(sheet.frame.x(at.0 as f64)),
         Axis::Wall => Some(sheet.frame.x(sheet.source.trace.wall_at(node, at).0 as f64)),

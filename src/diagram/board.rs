@@ -146,7 +146,7 @@ pub struct Withheld {
 
 /// The effect of a move, such as delivering a message or firing a timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Deed {
+pub enum MoveEffect {
     /// A message arrived.
     Delivery(Sent),
     /// A message was lost.
@@ -167,7 +167,7 @@ pub struct Column {
     /// The lane of the node that the move affects. For a message, this is the receiver's lane.
     pub lane: usize,
     /// The effect of the move.
-    pub deed: Deed,
+    pub deed: MoveEffect,
     /// The move's label.
     pub label: String,
     /// The note that the node's handler recorded during the move; may be empty.
@@ -237,7 +237,7 @@ impl Row {
     }
 }
 
-impl Deed {
+impl MoveEffect {
     /// Returns where the move's message was sent, or `None` if the move involves no message.
     pub fn origin(self) -> Option<Origin> {
         self.sent().map(|sent| sent.origin)

@@ -148,7 +148,7 @@ mod tests {
 
     /// A mock canvas that counts the calls it receives.
     #[derive(Debug, Default, PartialEq)]
-    struct Count {
+    struct CountingCanvas {
         lines: usize,
         circles: usize,
         texts: usize,
@@ -158,7 +158,7 @@ mod tests {
         paths: usize,
     }
 
-    impl Canvas for Count {
+    impl Canvas for CountingCanvas {
         fn set_fill(&mut self, _: Tone) {
             self.styles += 1;
         }
@@ -205,10 +205,10 @@ mod tests {
         };
         let layer: Vec<Figure> = (0..100).map(arrow).collect();
         let drawing = Drawing { layers: vec![layer.clone(), layer], ..Drawing::default() };
-        let mut count = Count::default();
+        let mut count = CountingCanvas::default();
         paint(&drawing, &mut count);
         let expected =
-            Count { lines: 200, circles: 200, texts: 200, styles: 12, fills: 4, strokes: 8, paths: 8 };
+            CountingCanvas { lines: 200, circles: 200, texts: 200, styles: 12, fills: 4, strokes: 8, paths: 8 };
         assert_eq!(count, expected, "two layers, two tones, two forms, and texts of one tone");
     }
 }

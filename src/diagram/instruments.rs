@@ -115,7 +115,7 @@ impl Input<'_> {
 
 /// A table that serves as the text alternative to an instrument's drawing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Twin {
+pub struct TextTable {
     /// The column headings.
     pub head: Vec<String>,
     /// The table's rows. The first cell of each row is its heading.
@@ -132,7 +132,7 @@ pub struct Instrument {
     /// The tappable areas.
     pub targets: Vec<Target>,
     /// The instrument's content as a text table.
-    pub twin: Twin,
+    pub twin: TextTable,
     /// The fraction of the stage's height given to the strip of lanes below the instrument: at most 0.5, or 0
     /// if the instrument draws the lanes itself.
     ///

@@ -26,16 +26,16 @@ use lightcone_engine::base::{EventId, MessageId, NodeId, Sort};
 use lightcone_engine::sim::Item;
 use lightcone_words::say;
 
-pub(crate) use self::labels::{Need, Text, Tie};
-pub(crate) use self::marks::Spot;
+pub(crate) use self::labels::{LabelPriority, Text, LabelAttachment};
+pub(crate) use self::marks::PlacedMark;
 pub(crate) use self::measure::MIN_OUTSIDE;
 pub use self::memory::LabelMemory;
-pub(crate) use self::memory::Seat;
+pub(crate) use self::memory::LabelPosition;
 pub(crate) use self::messages::Course;
-pub(crate) use self::reach::{Reach, Sightline};
+pub(crate) use self::reach::{SelectionCones, KnownEvents};
 use crate::frame::Frame;
 use crate::picture::{ArrowKind, Counts, Label, Picture};
-use crate::place::Field;
+use crate::place::LabelPlacer;
 use crate::shape::{Anchor, Font, Point};
 use crate::source::Source;
 use crate::stage::card::Size;
@@ -75,8 +75,8 @@ pub fn stage(source: &Source<'_>, view: &View, staging: &Staging<'_>) -> Stage {
 }
 
 /// Lays out the diagram, keeping labels at their previous positions in `held` where possible.
-fn laid(source: &Source<'_>, view: &View, staging: &Staging<'_>, held: &[Seat], is_moving: bool) -> Stage {
-    let mut sheet = Sheet { held, is_moving, ..Sheet::new(source, view, staging) };
+fn laid(source: &Source<'_>, view: &View, staging: &Staging<'_>, held: &[LabelPosition], is_moving: bool) -> Stage {
+    let mut sheet = PictureBuilder { held, is_moving, ..PictureBuilder::new(source, view, staging) };
     sheet.lay_lanes();
     sheet.card_size.or(sheet.dock.map(|(size, _)| size)).into_iter().for_each(|size| sheet.lay_cards(size));
     overlays::bands::say_why(&mut sheet);
@@ -117,7 +117,7 @@ fn laid(source: &Source<'_>, view: &View, staging: &Staging<'_>, held: &[Seat], 
 }
 
 /// Lays out the messages of the previous run on the same axis range and lanes as the current picture.
-fn ghost(former: &Source<'_>, present: &Sheet<'_>) -> Option<Picture> {
+fn ghost(former: &Source<'_>, present: &PictureBuilder<'_>) -> Option<Picture> {
     // With a different set of nodes, the previous run's lanes would not line up.
     let is_alike = !present.view.lanes.is_empty() || former.trace.nodes() <= present.source.trace.nodes();
     if !is_alike || present.picture.arrows.len() > MAX_DETAILED {
@@ -136,7 +136,7 @@ fn ghost(former: &Source<'_>, present: &Sheet<'_>) -> Option<Picture> {
     let mut y = present.y.clone();
     y.resize(former.trace.nodes(), None);
     let (frame, cards_begin, card_size) = (present.frame, present.cards_begin, present.card_size);
-    let mut sheet = Sheet { frame, y, cards_begin, card_size, ..Sheet::new(&former, &view, &staging) };
+    let mut sheet = PictureBuilder { frame, y, cards_begin, card_size, ..PictureBuilder::new(&former, &view, &staging) };
     sheet.lay_lanes();
     sheet.lay_messages();
     overlays::lost::lay_arrows(&mut sheet);
@@ -159,7 +159,7 @@ pub(crate) struct Row {
 }
 
 /// The working state of a space-time diagram during layout.
-pub(crate) struct Sheet<'a> {
+pub(crate) struct PictureBuilder<'a> {
     pub(crate) source: &'a Source<'a>,
     pub(crate) view: &'a View,
     pub(crate) staging: &'a Staging<'a>,
@@ -173,7 +173,7 @@ pub(crate) struct Sheet<'a> {
     cards: Vec<PlacedCard>,
     pub(crate) details: Details,
     /// The event markers, ordered by lane and then from left to right.
-    pub(crate) spots: Vec<Spot>,
+    pub(crate) spots: Vec<PlacedMark>,
     /// The content labels that programs provide for their messages.
     pub(crate) items: BTreeMap<MessageId, Item>,
     /// The priority of each highlighted message, as its index in the spotlight's list.
@@ -184,13 +184,13 @@ pub(crate) struct Sheet<'a> {
     pub(crate) rows: Vec<Row>,
     /// The y coordinate of each node's lane, even if it is scrolled out of view. `None` for a hidden node.
     y: Vec<Option<f64>>,
-    sight: Sightline,
-    reach: Option<Reach>,
+    sight: KnownEvents,
+    reach: Option<SelectionCones>,
     /// The offsets from their lanes of the events that were moved to avoid covering another.
     lifts: BTreeMap<EventId, f64>,
-    field: Field,
+    field: LabelPlacer,
     /// The label positions from the previous picture. `is_moving` is set while the run is playing.
-    held: &'a [Seat],
+    held: &'a [LabelPosition],
     pub(crate) is_moving: bool,
     /// The timestamps that are displayed, each with its event.
     pub(crate) stamped: Vec<(EventId, String)>,
@@ -199,16 +199,16 @@ pub(crate) struct Sheet<'a> {
     pub(crate) picture: Picture,
 }
 
-impl<'a> Sheet<'a> {
+impl<'a> PictureBuilder<'a> {
     fn new(source: &'a Source<'a>, view: &'a View, staging: &'a Staging<'a>) -> Self {
         let measure::Measures { mut frame, y, card, dock } = measure::measure(source, view, staging);
         let selected = view.selected_event().filter(|event| event.index() < source.trace.len());
-        let sight = Sightline::of(source, view.view_as);
+        let sight = KnownEvents::of(source, view.view_as);
         if view.look.folds_idle && frame.axis.is_time() {
             frame.folds = lanes::folds(source, &y, &sight);
         }
         let reach =
-            selected.filter(|&event| sight.sees(source.trace, event)).map(|event| Reach::of(source, event));
+            selected.filter(|&event| sight.sees(source.trace, event)).map(|event| SelectionCones::of(source, event));
         let is_detailed = source.index.count_messages(source.trace, frame.window) <= MAX_DETAILED;
         let item = |message| Some((message, staging.engine?.chip(message, source.trace.payload(message))?));
         let items = is_detailed
@@ -240,7 +240,7 @@ impl<'a> Sheet<'a> {
             lifts: BTreeMap::new(),
             stamped: Vec::new(),
             lost: Vec::new(),
-            field: Field::new(view.width, view.height),
+            field: LabelPlacer::new(view.width, view.height),
             held: &[],
             is_moving: false,
             picture: Picture {
@@ -312,7 +312,7 @@ impl<'a> Sheet<'a> {
     }
 
     /// Returns the causal past and future of the selected event, if there is one.
-    pub(crate) fn reach(&self) -> Option<&Reach> {
+    pub(crate) fn reach(&self) -> Option<&SelectionCones> {
         self.reach.as_ref()
     }
 
@@ -396,7 +396,7 @@ impl<'a> Sheet<'a> {
     }
 }
 
-fn describe(sheet: &Sheet<'_>) -> String {
+fn describe(sheet: &PictureBuilder<'_>) -> String {
     let (source, counts) = (sheet.source, sheet.picture.counts);
     let lanes = sheet.y.iter().flatten().count();
     let mut text = say!(

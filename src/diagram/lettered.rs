@@ -26,7 +26,7 @@ use crate::theme::Tone;
 
 /// The content of a space-time diagram with named events, before layout.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Lettered {
+pub struct EventDiagram {
     /// The diagram's accessible name.
     pub title: String,
     /// The name of each lane.
@@ -165,7 +165,7 @@ impl Arrow {
     }
 }
 
-impl Lettered {
+impl EventDiagram {
     /// Labels every event with its Lamport timestamp.
     pub fn stamp_lamport(&mut self, causality: &Causality) {
         for (id, dot) in (0..).zip(&mut self.events) {

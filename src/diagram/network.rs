@@ -25,7 +25,7 @@ pub(crate) use self::walls::zigzag;
 pub use self::world::{World, WorldView};
 use crate::hit::Hit;
 use crate::picture::Label;
-use crate::place::Field;
+use crate::place::LabelPlacer;
 use crate::shape::{Anchor, Font, Point};
 use crate::stage::{CardView, Staging};
 use crate::theme::Tone;
@@ -325,7 +325,7 @@ fn lay_out(
     source: &NetworkSource<'_>,
     seen: &WorldView,
     staging: &Staging<'_>,
-    dressing: Option<&large::Dressing<'_>>,
+    dressing: Option<&large::Decorations<'_>>,
 ) -> World {
     let (at, view, nodes) = (source.trace.now(), &seen.network, source.roles.len());
     let own = source.topology.places.len();
@@ -338,7 +338,7 @@ fn lay_out(
         plan.shift(mover);
     }
     let have_agents_left = source.status.iter().skip(own).all(|status| *status == NodeStatus::Down);
-    let mut sheet = Sheet {
+    let mut sheet = NetworkBuilder {
         dressing,
         present: if plan.is_large() && have_agents_left { own.min(nodes) } else { nodes },
         layers: large::Layers::default(),
@@ -351,7 +351,7 @@ fn lay_out(
         cards: Vec::new(),
         details: world::Details { is_dressed: dressing.is_some(), ..world::Details::default() },
         walls: Vec::new(),
-        field: Field::new(view.width, view.height),
+        field: LabelPlacer::new(view.width, view.height),
         picture: NetworkPicture {
             width: view.width,
             height: view.height,
@@ -402,13 +402,13 @@ fn lay_out(
 }
 
 /// The working state while a network picture is laid out.
-struct Sheet<'a> {
+struct NetworkBuilder<'a> {
     source: &'a NetworkSource<'a>,
     view: &'a NetworkView,
     without: &'a [String],
     absent: &'a [NodeId],
     staging: &'a Staging<'a>,
-    dressing: Option<&'a large::Dressing<'a>>,
+    dressing: Option<&'a large::Decorations<'a>>,
     /// The number of nodes to draw. The large layout omits an attacker that has left.
     present: usize,
     layers: large::Layers,
@@ -416,12 +416,12 @@ struct Sheet<'a> {
     plan: place::Plan,
     cards: Vec<crate::stage::PlacedCard>,
     details: world::Details,
-    walls: Vec<walls::Divide>,
-    field: Field,
+    walls: Vec<walls::DividingLine>,
+    field: LabelPlacer,
     picture: NetworkPicture,
 }
 
-impl Sheet<'_> {
+impl NetworkBuilder<'_> {
     fn is_outside(&self) -> bool {
         self.view.view_as == ViewAs::Outside
     }

@@ -36,14 +36,14 @@ pub(crate) struct Operations {
     /// The linearizability violations, in chronological order.
     clashes: Vec<Clash>,
     /// The results for consistency levels other than linearizability, computed on first use.
-    others: [OnceCell<Judged>; Level::OPERATIONS.len() + Level::ISOLATION.len()],
+    others: [OnceCell<LevelResult>; Level::OPERATIONS.len() + Level::ISOLATION.len()],
     /// The events at which operations were called or answered. They need no labels of their own.
     pub(crate) ends: BTreeSet<EventId>,
 }
 
 /// The result of checking a consistency level other than linearizability.
 #[derive(Clone, Debug)]
-enum Judged {
+enum LevelResult {
     /// The level is violated by the given operations.
     Broken(Clash),
     /// The level is satisfied, as the given orderings show.
@@ -123,18 +123,18 @@ impl Operations {
         }
     }
 
-    fn judged(&self, level: Level) -> &Judged {
+    fn judged(&self, level: Level) -> &LevelResult {
         self.others[level as usize].get_or_init(|| {
             if self.history.operations().len() > MAX_SHRUNK {
-                return Judged::Unknown;
+                return LevelResult::Unknown;
             }
             match self.history.judge(level) {
-                Verdict::Kept(lines) => Judged::Kept(lines),
+                Verdict::Kept(lines) => LevelResult::Kept(lines),
                 Verdict::Broken => {
                     let blamed = self.history.least(level);
-                    Judged::Broken(Clash { blamed, of: None, level, span: None })
+                    LevelResult::Broken(Clash { blamed, of: None, level, span: None })
                 }
-                Verdict::Undecided(_) => Judged::Unknown,
+                Verdict::Undecided(_) => LevelResult::Unknown,
             }
         })
     }
@@ -143,7 +143,7 @@ impl Operations {
     /// linearizability.
     fn kept(&self, view: &View) -> Option<&[Line]> {
         match (view.level != Level::Linearizable).then(|| self.judged(view.level))? {
-            Judged::Kept(lines) if !self.history.operations().is_empty() => Some(lines),
+            LevelResult::Kept(lines) if !self.history.operations().is_empty() => Some(lines),
             _ => None,
         }
     }
@@ -195,9 +195,9 @@ impl Operations {
     pub(crate) fn clash(&self, source: &Source<'_>, view: &View) -> Option<&Clash> {
         if view.level != Level::Linearizable {
             match self.judged(view.level) {
-                Judged::Broken(clash) => return Some(clash),
-                Judged::Kept(_) => return None,
-                Judged::Unknown => {}
+                LevelResult::Broken(clash) => return Some(clash),
+                LevelResult::Kept(_) => return None,
+                LevelResult::Unknown => {}
             }
         }
         let axis = view.drawn_axis();

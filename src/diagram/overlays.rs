@@ -25,7 +25,7 @@ mod verdicts;
 mod wall_order;
 pub(crate) mod words;
 
-use crate::layout::Sheet;
+use crate::layout::PictureBuilder;
 
 /// The ID of the legend overlay.
 pub(crate) const LEGEND: &str = "legend";
@@ -42,7 +42,7 @@ pub struct Overlay {
     pub is_usual: bool,
     /// The module documentation of the overlay's source file. See [`lightcone_engine::module_doc!`].
     pub doc: &'static str,
-    pub(crate) draw: fn(&mut Sheet<'_>),
+    pub(crate) draw: fn(&mut PictureBuilder<'_>),
 }
 
 /// All overlays, in drawing order. Earlier overlays claim space for their labels first, so the order is by

@@ -45,7 +45,7 @@ pub(crate) enum Obstacle {
 
 /// The size and owner of a label that needs a position.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct Wish<'a> {
+pub(crate) struct LabelRequest<'a> {
     pub size: (f64, f64),
     /// The message or event that the label belongs to.
     pub owner: Option<Hit>,
@@ -58,7 +58,7 @@ pub(crate) struct Wish<'a> {
 
 /// A map of a picture's occupied areas and obstacles, used to position labels.
 #[derive(Debug)]
-pub(crate) struct Field {
+pub(crate) struct LabelPlacer {
     width: f64,
     height: f64,
     /// The occupied areas, bucketed by y coordinate.
@@ -66,7 +66,7 @@ pub(crate) struct Field {
     obstacles: Vec<Obstacle>,
 }
 
-impl Field {
+impl LabelPlacer {
     /// Creates an empty obstacle map for a picture of the given size.
     pub(crate) fn new(width: f64, height: f64) -> Self {
         let rows = (height.clamp(0.0, 20_000.0) / ROW) as usize + 2;
@@ -143,7 +143,7 @@ impl Field {
     }
 
     /// Returns the total cost of the obstacles that a label in `area` would cover.
-    pub(crate) fn covered(&self, area: Rect, wish: &Wish<'_>) -> f64 {
+    pub(crate) fn covered(&self, area: Rect, wish: &LabelRequest<'_>) -> f64 {
         let cost = |obstacle: &Obstacle| match *obstacle {
             Obstacle::Area(own, cost, owner)
                 if own.overlaps(area) && (owner.is_none() || owner != wish.owner) =>
@@ -168,7 +168,7 @@ impl Field {
 
     /// Returns the cost of a label's distance from its own arrows. It is `FLAW` if another arrow is as close,
     /// and infinite if the label is too far away.
-    pub(crate) fn stray(&self, area: Rect, wish: &Wish<'_>) -> f64 {
+    pub(crate) fn stray(&self, area: Rect, wish: &LabelRequest<'_>) -> f64 {
         if wish.arrows.is_empty() || wish.is_passing {
             return 0.0;
         }
@@ -203,7 +203,7 @@ impl Field {
 
     /// Returns the cheapest free position among the candidate centres `middles`, with its cost. Ties go to
     /// the earliest candidate.
-    pub(crate) fn best(&self, wish: &Wish<'_>, middles: &[Point]) -> Option<(Point, f64)> {
+    pub(crate) fn best(&self, wish: &LabelRequest<'_>, middles: &[Point]) -> Option<(Point, f64)> {
         let (mut best, mut least) = (None, f64::INFINITY);
         for &middle in middles {
             let area = Rect::around(middle, wish.size);
@@ -222,7 +222,7 @@ impl Field {
     }
 }
 
-impl Wish<'_> {
+impl LabelRequest<'_> {
     fn names(&self, arrow: Option<Hit>) -> bool {
         arrow.is_some_and(|hit| self.arrows.contains(&hit))
     }
@@ -263,11 +263,11 @@ mod tests {
     #[test]
     fn label_avoids_crossings_and_arrowheads_and_stays_near_its_arrow() {
         let [own, other] = [0, 1].map(|nth| Hit::Message(MessageId(nth), 0));
-        let mut field = Field::new(400.0, 200.0);
+        let mut field = LabelPlacer::new(400.0, 200.0);
         field.add(Obstacle::Arrow(Point::new(100.0, 0.0), Point::new(300.0, 200.0), Some(own)));
         field.add(Obstacle::Arrow(Point::new(300.0, 0.0), Point::new(100.0, 200.0), Some(other)));
         field.add(Obstacle::Head(Rect::around(Point::new(280.0, 180.0), (12.0, 12.0))));
-        let wish = Wish { size: (40.0, 20.0), arrows: &[own], ..Wish::default() };
+        let wish = LabelRequest { size: (40.0, 20.0), arrows: &[own], ..LabelRequest::default() };
         let [crossing, head, far, clean] =
             [(200.0, 100.0), (275.0, 175.0), (350.0, 60.0), (140.0, 40.0)].map(|(x, y)| Point::new(x, y));
         assert_eq!(field.best(&wish, &[crossing, head, far, clean]), Some((clean, 0.0)));

@@ -209,7 +209,7 @@ pub(crate) struct Details {
     /// Each badge's message, symbol and centre in screen coordinates.
     pub badges: Vec<(Hit, &'static str, Point)>,
     /// The positions of the labels that belong to a message or an event.
-    pub seats: Vec<crate::layout::Seat>,
+    pub seats: Vec<crate::layout::LabelPosition>,
     /// The number of labels that are drawn although no clear position was found for them.
     pub misplaced: usize,
 }

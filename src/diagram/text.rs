@@ -9,7 +9,7 @@ use lightcone_engine::sim::{EventKind, FateEntry, MessageState, Outcome, Span, S
 use lightcone_words::controls::printable;
 use lightcone_words::say;
 
-use crate::layout::Sightline;
+use crate::layout::KnownEvents;
 use crate::source::Source;
 use crate::view::ViewAs;
 use crate::words;
@@ -49,7 +49,7 @@ pub fn write(source: &Source<'_>, view: &TextView) -> String {
     let width = (MAX_COLUMNS / lanes.len().max(1)).clamp(2, MAX_COLUMN).min(longest.max(4)).max(2);
     let is_outside = view.view_as == ViewAs::Outside;
     let outages = trace.spans().filter(|span| is_outside && span.kind == SpanKind::Outage).collect();
-    let sight = Sightline::of(source, view.view_as);
+    let sight = KnownEvents::of(source, view.view_as);
     let sheet = Sheet { source, lanes, width, outages, is_outside, sight };
     let mut out = match view.view_as {
         ViewAs::Outside => String::new(),
@@ -80,7 +80,7 @@ struct Sheet<'a> {
     width: usize,
     outages: Vec<Span>,
     is_outside: bool,
-    sight: Sightline,
+    sight: KnownEvents,
 }
 
 impl Sheet<'_> {

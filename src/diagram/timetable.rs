@@ -12,13 +12,13 @@ mod signs;
 mod stamps;
 
 pub use self::layout::{Grip, Layout, Spot};
-pub use self::morph::Parts;
+pub use self::morph::KeyedFigures;
 pub use self::signs::Sign;
 use crate::theme::Tone;
 
 /// The contents of the diagram for the Lab's first scene, in which a satellite must be warned of debris.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Timetable {
+pub struct DebrisDiagram {
     /// The diagram's accessible name.
     pub title: String,
     /// The lanes' names.

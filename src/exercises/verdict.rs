@@ -32,11 +32,11 @@ pub struct Test {
 #[serde(rename_all = "kebab-case")]
 pub enum Verdict {
     /// The solution does not compile, or needs something that the interpreter does not support.
-    Refused(Mistake),
+    Refused(SourceError),
     /// Execution reached a placeholder for unwritten code, with no violation before that point.
-    Unwritten(Mistake),
+    Unwritten(SourceError),
     /// A test run violated one of the exercise's claims.
-    Broken(Box<Broken>),
+    Broken(Box<FailedClaim>),
     /// The solution passed all test runs.
     Kept {
         /// Number of random runs passed, in addition to the exhaustive and scripted ones.
@@ -48,7 +48,7 @@ pub enum Verdict {
 
 /// A violated claim, with a counterexample run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Broken {
+pub struct FailedClaim {
     /// The text of the claim that was violated.
     pub claim: String,
     /// An explanation of the violation, in a sentence or two.
@@ -58,12 +58,12 @@ pub struct Broken {
     /// Seed of the random run that exposed the violation, or `None` if an exhaustive or scripted run did.
     pub seed: Option<u64>,
     /// The run-time error in the learner's code, if one caused the violation.
-    pub fault: Option<Mistake>,
+    pub fault: Option<SourceError>,
 }
 
 /// An error in a learner's source code, with its position.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Mistake {
+pub struct SourceError {
     /// The 1-based line number, or 0 if the error concerns the whole program.
     pub line: u32,
     /// The 1-based column, counted in characters.

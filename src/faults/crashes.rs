@@ -27,7 +27,7 @@ use lightcone_engine::sim::{Act, Dial, Fault, FaultEntry, FaultKind, NodeStatus,
 use lightcone_words::say;
 
 use crate::dials::{each, nanos, share};
-use crate::stays::Spread;
+use crate::stays::Distribution;
 
 /// The catalogue entry for the `crashes` fault.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {
@@ -195,6 +195,6 @@ impl Crashes {
             Phase::Struck | Phase::Doomed => self.dials.down,
             Phase::Gone => return,
         };
-        acts.wake_at(world.now + Spread::Exponential.draw(&mut draw, mean), node.0.into());
+        acts.wake_at(world.now + Distribution::Exponential.draw(&mut draw, mean), node.0.into());
     }
 }

@@ -33,7 +33,7 @@ use lightcone_engine::sim::{Act, Dial, Fault, FaultEntry, FaultKind, NodeStatus,
 use lightcone_words::say;
 
 use crate::dials::{each, nanos, share};
-use crate::stays::Spread;
+use crate::stays::Distribution;
 
 /// The catalogue entry for the `pauses` fault.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {
@@ -68,7 +68,7 @@ const DIALS: [Dial; 4] = [
         "shape",
         say!("dial.pauses.shape"),
         say!("dial.pauses.shape.effect"),
-        Spread::CHOICES,
+        Distribution::CHOICES,
         "exponential",
     ),
     Dial::share("nodes", say!("dial.pauses.nodes"), say!("dial.pauses.nodes.effect"), 1_000_000),
@@ -79,7 +79,7 @@ const DIALS: [Dial; 4] = [
 struct Dials {
     every: Duration,
     length: Duration,
-    spread: Spread,
+    spread: Distribution,
     nodes: Ratio,
 }
 
@@ -89,7 +89,7 @@ impl Dials {
         Self {
             every: nanos(every),
             length: nanos(length),
-            spread: Spread::chosen(shape),
+            spread: Distribution::chosen(shape),
             nodes: share(nodes),
         }
     }
@@ -156,7 +156,7 @@ impl Pauses {
         let stay = match is_paused {
             true => self.dials.spread.draw(&mut draw, self.dials.length),
             false if !world.draw("chosen", node, 0).happens(self.dials.nodes) => return,
-            false => Spread::Exponential.draw(&mut draw, self.dials.every),
+            false => Distribution::Exponential.draw(&mut draw, self.dials.every),
         };
         acts.wake_at(world.now + stay, node.0.into());
     }

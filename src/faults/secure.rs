@@ -39,7 +39,7 @@ use lightcone_engine::sim::{
 use lightcone_words::say;
 
 use crate::dials::{each, nanos, node, share};
-use crate::stays::Spread;
+use crate::stays::Distribution;
 use attacker::{ALTERED, Attacker, INJECT};
 
 /// The catalogue entry for the `secure` fault.
@@ -224,7 +224,7 @@ impl Secure {
         if self.dials.inject > Duration::ZERO {
             self.forgeries += 1;
             let mut draw = world.draw("pause", NodeId(0), self.forgeries);
-            acts.wake_at(world.now + Spread::Exponential.draw(&mut draw, self.dials.inject), 0);
+            acts.wake_at(world.now + Distribution::Exponential.draw(&mut draw, self.dials.inject), 0);
         }
     }
 }

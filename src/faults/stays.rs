@@ -17,7 +17,7 @@ const SHAPE_THOUSANDTHS: u32 = 1_500;
 
 /// The probability distribution of a duration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Spread {
+pub(crate) enum Distribution {
     /// Every duration equals the mean.
     Fixed,
     /// An exponential distribution: the remaining time does not depend on the time elapsed.
@@ -26,7 +26,7 @@ pub(crate) enum Spread {
     HeavyTail,
 }
 
-impl Spread {
+impl Distribution {
     /// The dial choices for selecting a distribution, in the order that [`Spread::chosen`] expects.
     pub(crate) const CHOICES: &'static [DialChoice] = &[
         DialChoice { id: "fixed", title: say!("dial.stays.fixed") },
@@ -61,7 +61,7 @@ mod tests {
 
     const MEAN: Duration = Duration::secs(3);
 
-    fn stays(spread: Spread) -> Vec<f64> {
+    fn stays(spread: Distribution) -> Vec<f64> {
         let cause = |nth| Cause { from: NodeId(0), to: NodeId(0), nth, copy: 0, hop: 0 };
         let chance = Chance::new(Seed(3), "stays");
         (0..40_000).map(|nth| spread.draw(&mut chance.draw("stay", cause(nth)), MEAN).0 as f64).collect()
@@ -69,12 +69,12 @@ mod tests {
 
     #[test]
     fn fixed_durations_equal_the_mean() {
-        assert!(stays(Spread::Fixed).iter().all(|&stay| stay == MEAN.0 as f64));
+        assert!(stays(Distribution::Fixed).iter().all(|&stay| stay == MEAN.0 as f64));
     }
 
     #[test]
     fn exponential_durations_have_the_given_mean_and_are_memoryless() {
-        let stays = stays(Spread::Exponential);
+        let stays = stays(Distribution::Exponential);
         let n = stays.len() as f64;
         let mean = stays.iter().sum::<f64>() / n;
         // An exponential distribution's standard deviation equals its mean.
@@ -89,7 +89,7 @@ mod tests {
 
     #[test]
     fn heavy_tailed_durations_follow_the_pareto_distribution() {
-        let stays = stays(Spread::HeavyTail);
+        let stays = stays(Distribution::HeavyTail);
         let n = stays.len() as f64;
         let least = MEAN.0 as f64 / 3.0;
         for times in [1.5, 2.0, 4.0, 10.0, 30.0] {

@@ -183,7 +183,7 @@ struct Script {
     is_closed: bool,
     /// Whether events keep their exact times even if a message's arrow passes through them.
     is_pinned: bool,
-    deeds: Vec<Deed>,
+    deeds: Vec<LaneAction>,
     /// The instant (time step) at which the next source line happens.
     now: u32,
     events: usize,
@@ -196,12 +196,12 @@ struct Script {
 
 /// An action of one lane at one instant, with its source location.
 #[derive(Clone, Debug)]
-struct Deed {
+struct LaneAction {
     instant: u32,
     lane: usize,
     /// The lane's clock reading, as written in the source.
     reading: String,
-    what: What,
+    what: LaneActionKind,
     text: String,
     /// The name of the action's event, or an empty string.
     name: String,
@@ -213,7 +213,7 @@ struct Deed {
 
 /// The kind of an action on a lane.
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum What {
+enum LaneActionKind {
     /// An event that involves no other lane.
     Event(EventKind),
     /// Sending a message.
@@ -259,10 +259,10 @@ impl Message {
 }
 
 /// An error within one line: its column, starting at 1, and its message.
-type Wrong = (usize, String);
+type LineError = (usize, String);
 
 impl Script {
-    fn take(&mut self, number: u32, text: &str) -> Result<(), Wrong> {
+    fn take(&mut self, number: u32, text: &str) -> Result<(), LineError> {
         let ((mut line, comment), instant) = (line::read(text, self.deeds.is_empty())?, self.now);
         match &mut line {
             Line::Nothing | Line::Cut(..) => {}
@@ -281,7 +281,7 @@ impl Script {
         Ok(())
     }
 
-    fn name_lanes(&mut self, names: Vec<line::Word>) -> Result<(), Wrong> {
+    fn name_lanes(&mut self, names: Vec<line::Word>) -> Result<(), LineError> {
         if self.is_closed || !self.deeds.is_empty() {
             return Err((1, "the lanes can be listed only once, before anything happens".to_owned()));
         }
@@ -295,7 +295,7 @@ impl Script {
         Ok(())
     }
 
-    fn add_lane(&mut self, word: &line::Word) -> Result<usize, Wrong> {
+    fn add_lane(&mut self, word: &line::Word) -> Result<usize, LineError> {
         if self.lanes.len() >= MAX_LANES {
             return Err((
                 word.column,
@@ -306,7 +306,7 @@ impl Script {
         Ok(self.lanes.len() - 1)
     }
 
-    fn lane(&mut self, word: &line::Word) -> Result<usize, Wrong> {
+    fn lane(&mut self, word: &line::Word) -> Result<usize, LineError> {
         if let Some(place) = self.lanes.iter().position(|lane| *lane == word.text) {
             return Ok(place);
         }
@@ -317,13 +317,13 @@ impl Script {
         self.add_lane(word)
     }
 
-    fn add(&mut self, number: u32, deed: line::Deed) -> Result<(), Wrong> {
+    fn add(&mut self, number: u32, deed: line::ParsedAction) -> Result<(), LineError> {
         let lane = self.lane(&deed.lane)?;
         self.note_names(lane, &deed)?;
         let text_of = |word: Option<line::Word>| word.map(|word| word.text).unwrap_or_default();
         let what = match deed.what {
-            line::What::Event(kind) => What::Event(kind),
-            line::What::Message(line::Message { to, readings, name, receives, reached, by, after }) => {
+            line::ParsedActionKind::Event(kind) => LaneActionKind::Event(kind),
+            line::ParsedActionKind::Message(line::Message { to, readings, name, receives, reached, by, after }) => {
                 let mut lanes: Vec<(usize, Vec<u32>)> = Vec::new();
                 for (word, copies) in to {
                     let receiver = self.lane(&word)?;
@@ -335,7 +335,7 @@ impl Script {
                 let name = name.map(|name| name.text);
                 let receives =
                     receives.into_iter().map(|names| names.into_iter().map(text_of).collect()).collect();
-                What::Message(Message {
+                LaneActionKind::Message(Message {
                     to: lanes,
                     readings,
                     name,
@@ -346,20 +346,20 @@ impl Script {
                     after,
                 })
             }
-            line::What::FromOutside => What::FromOutside,
-            line::What::ToOutside => What::ToOutside,
-            line::What::Named(verb, name) => What::Named(verb, name.text),
+            line::ParsedActionKind::FromOutside => LaneActionKind::FromOutside,
+            line::ParsedActionKind::ToOutside => LaneActionKind::ToOutside,
+            line::ParsedActionKind::Named(verb, name) => LaneActionKind::Named(verb, name.text),
         };
         self.events += match &what {
-            What::Message(message) => 1 + message.to.iter().map(|(_, copies)| copies.len()).sum::<usize>(),
-            What::Event(_) | What::FromOutside | What::ToOutside | What::Named(..) => 1,
+            LaneActionKind::Message(message) => 1 + message.to.iter().map(|(_, copies)| copies.len()).sum::<usize>(),
+            LaneActionKind::Event(_) | LaneActionKind::FromOutside | LaneActionKind::ToOutside | LaneActionKind::Named(..) => 1,
         };
         if self.events > MAX_EVENTS {
             return Err((1, format!("there are more than {MAX_EVENTS} events; split it into two figures")));
         }
         let column = deed.lane.column as u32;
         let (instant, name, reading, text) = (self.now, text_of(deed.name), deed.reading, deed.text);
-        self.deeds.push(Deed {
+        self.deeds.push(LaneAction {
             instant,
             lane,
             reading,

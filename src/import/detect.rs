@@ -112,7 +112,7 @@ impl fmt::Debug for Format {
 }
 
 /// The detected format of a file, and the output of that format's reader.
-pub(crate) type Found = (&'static Format, Vec<Source>);
+pub(crate) type DetectedLog = (&'static Format, Vec<Source>);
 
 /// Detects the format of a text, without first removing line prefixes or wrappers.
 pub fn recognise(text: &Text<'_>) -> Option<&'static Format> {
@@ -137,7 +137,7 @@ pub(crate) fn has_expression(options: &Options) -> bool {
 }
 
 /// Detects the format of one file and parses it.
-pub(crate) fn read(text: &Text<'_>, options: &Options) -> Result<Found, BadLog> {
+pub(crate) fn read(text: &Text<'_>, options: &Options) -> Result<DetectedLog, BadLog> {
     let (format, mut sources) = match has_expression(options) {
         true => (&shiviz::ENTRY, events(&shiviz::ENTRY, text, options)?),
         false => {
@@ -153,7 +153,7 @@ pub(crate) fn read(text: &Text<'_>, options: &Options) -> Result<Found, BadLog> 
 
 /// Detects and parses a non-container file, or the expanded entries of a container (attempts 2 to 4 in the
 /// module documentation).
-pub(crate) fn read_entries(text: &Text<'_>, options: &Options) -> Result<Found, BadLog> {
+pub(crate) fn read_entries(text: &Text<'_>, options: &Options) -> Result<DetectedLog, BadLog> {
     if let Some(read) = without_origins(text, options).filter(is_final) {
         return read;
     }
@@ -161,11 +161,11 @@ pub(crate) fn read_entries(text: &Text<'_>, options: &Options) -> Result<Found, 
     if is_final(&read) { read } else { unwrapped(text, options, MAX_LAYERS).unwrap_or(read) }
 }
 
-fn is_final(read: &Result<Found, BadLog>) -> bool {
+fn is_final(read: &Result<DetectedLog, BadLog>) -> bool {
     read.as_ref().err().is_none_or(limits::is_exceeded)
 }
 
-fn as_container(text: &Text<'_>, options: &Options) -> Result<Option<Found>, BadLog> {
+fn as_container(text: &Text<'_>, options: &Options) -> Result<Option<DetectedLog>, BadLog> {
     // The reader returns nothing for other files, so recognising first would only parse the file twice.
     for (format, _) in ORDER.iter().filter(|(_, kind)| *kind == Kind::Container) {
         let sources = (format.read)(text, options)?;
@@ -176,19 +176,19 @@ fn as_container(text: &Text<'_>, options: &Options) -> Result<Option<Found>, Bad
     Ok(None)
 }
 
-fn without_origins(text: &Text<'_>, options: &Options) -> Option<Result<Found, BadLog>> {
+fn without_origins(text: &Text<'_>, options: &Options) -> Option<Result<DetectedLog, BadLog>> {
     let text = text.without_origins()?;
     let row = format_of(&text).filter(|(_, kind)| !kind.reads_origins())?;
     Some(read_as(row, &text, options))
 }
 
-fn as_written(text: &Text<'_>, options: &Options) -> Result<Found, BadLog> {
+fn as_written(text: &Text<'_>, options: &Options) -> Result<DetectedLog, BadLog> {
     read_as(format_of(text).ok_or_else(|| refusal::unknown(text))?, text, options)
 }
 
 /// Strips up to `layers` levels of line wrappers, depth first, and tries to parse each result. Returns the
 /// first success or limit error.
-fn unwrapped(text: &Text<'_>, options: &Options, layers: u32) -> Option<Result<Found, BadLog>> {
+fn unwrapped(text: &Text<'_>, options: &Options, layers: u32) -> Option<Result<DetectedLog, BadLog>> {
     let layers = layers.checked_sub(1)?;
     wrapped::layers(text).find_map(|inner| {
         Some(as_written(&inner, options)).filter(is_final).or_else(|| unwrapped(&inner, options, layers))
@@ -201,7 +201,7 @@ fn read_as(
     (format, kind): &'static (Format, Kind),
     text: &Text<'_>,
     options: &Options,
-) -> Result<Found, BadLog> {
+) -> Result<DetectedLog, BadLog> {
     if matches!(kind, Kind::Specified | Kind::Objects) {
         limits::check_lists(text.whole())?;
     }

@@ -41,7 +41,7 @@ pub mod worker;
 
 use lightcone_formats::{BadLog, Import, Options};
 
-use detect::Found;
+use detect::DetectedLog;
 pub use detect::{ALL, Format, recognise};
 pub use readers::jepsen::{NO_BEGINNING, NO_CALLS, NOT_UNDERSTOOD, NOT_USED, SEVERAL_READ};
 pub use readers::packet_capture;
@@ -97,7 +97,7 @@ pub fn import_text(text: &Text<'_>, options: &Options) -> Result<Import, BadLog>
 }
 
 /// Parses the files. This is the first half of an import, after which their bytes can be freed.
-fn read_files(files: &[LogFile<'_>], options: &Options) -> Result<Found, BadLog> {
+fn read_files(files: &[LogFile<'_>], options: &Options) -> Result<DetectedLog, BadLog> {
     match files {
         [file] => detect::read(&Text::of_bytes(file.bytes)?, options),
         _ => multi_file::join(files, options),

@@ -23,7 +23,7 @@ pub(crate) struct Log {
     pub(crate) hosts: Hosts,
     /// The files that the log was read from, if there are several.
     pub(crate) files: Vec<LogPart>,
-    pub(crate) events: Vec<Logged>,
+    pub(crate) events: Vec<LoggedEvent>,
     pub(crate) unread: Unread,
     /// Warnings about lines that were parsed but are ambiguous or incomplete. They are reported with the
     /// gaps.
@@ -49,7 +49,7 @@ pub(crate) struct Log {
 
 /// An event as recorded in the log.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Logged {
+pub(crate) struct LoggedEvent {
     /// The index of the event's host in [`Hosts`].
     pub(crate) host: u16,
     /// The 1-based number of the line that holds the event's clock.
@@ -108,7 +108,7 @@ impl Log {
         self.texts.push_str(text);
         let entries = (first as u32, entries as u32);
         let text = (from as u32, self.texts.len() as u32);
-        self.events.push(Logged { host, line, stated, lamport: 0, peer: None, entries, text });
+        self.events.push(LoggedEvent { host, line, stated, lamport: 0, peer: None, entries, text });
         Ok(())
     }
 
@@ -223,7 +223,7 @@ impl Log {
     /// consecutive events counts as a new day.
     pub(crate) fn pass_midnight(&mut self) {
         const DAY: i64 = 86_400_000_000_000;
-        let is_time_of_day = |event: &Logged| event.stated.is_some_and(|stated| (0..DAY).contains(&stated));
+        let is_time_of_day = |event: &LoggedEvent| event.stated.is_some_and(|stated| (0..DAY).contains(&stated));
         if self.links.is_unordered || !self.events.iter().all(is_time_of_day) {
             return;
         }

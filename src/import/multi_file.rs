@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use lightcone_formats::{BadLog, LogPart, Options};
 
-use crate::detect::{self, Found, Kind};
+use crate::detect::{self, DetectedLog, Kind};
 use crate::limits::{self, MAX_BYTES, MAX_LINES};
 use crate::readers::clocks::shiviz;
 use crate::readers::guess::{id_lines, ndjson, rows, vector_clock_lines};
@@ -16,7 +16,7 @@ const MAX_FOLDERS: usize = 16;
 
 /// Parses several files as one log. Reads them one by one, or together if the hosts can only be inferred from
 /// all lines.
-pub(crate) fn join(files: &[LogFile<'_>], options: &Options) -> Result<Found, BadLog> {
+pub(crate) fn join(files: &[LogFile<'_>], options: &Options) -> Result<DetectedLog, BadLog> {
     let (mut texts, mut parts, mut before) = (Vec::new(), Vec::new(), 0);
     let mut bytes = 0;
     for (file, name) in files.iter().zip(own_names(files)) {
@@ -77,7 +77,7 @@ fn name_files(sources: &mut [Source], parts: &[LogPart]) {
 
 /// Parses the files jointly if they all consist of lines with vector clocks, or all of JSON objects.
 /// Otherwise returns `None`.
-fn read_together(texts: &[(&str, Text<'_>, u32)], options: &Options) -> Result<Option<Found>, BadLog> {
+fn read_together(texts: &[(&str, Text<'_>, u32)], options: &Options) -> Result<Option<DetectedLog>, BadLog> {
     let files: Vec<(&Text<'_>, u32)> = texts.iter().map(|(_, text, before)| (text, *before)).collect();
     let are = |wanted: Kind, may_be_none: bool| {
         let is_known = |text| detect::format_of(text).map_or(may_be_none, |(_, kind)| *kind == wanted);

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use lightcone_formats::{BadLog, Execution, Import, Options, Remarks, Unread};
 
-use crate::detect::Found;
+use crate::detect::DetectedLog;
 use crate::graph::{assemble, links, places, rebuild};
 use crate::limits::{self, MAX_EXECUTIONS, MAX_HOSTS_BY_MESSAGES};
 use crate::log::Log;
@@ -75,7 +75,7 @@ impl Source {
 }
 
 /// Reconstructs the causal graphs of the parsed logs. This is the second half of an import.
-pub(crate) fn finish(read: Result<Found, BadLog>, options: &Options) -> Result<Import, BadLog> {
+pub(crate) fn finish(read: Result<DetectedLog, BadLog>, options: &Options) -> Result<Import, BadLog> {
     let import = read.and_then(|(format, sources)| {
         limits::check(sources.len(), MAX_EXECUTIONS, "executions")?;
         let sources = wanted(with_events(sources), options)?;

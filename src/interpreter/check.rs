@@ -34,7 +34,7 @@ use std::collections::BTreeSet;
 
 use crate::builtin::UNKNOWN;
 use crate::coverage::Region;
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::ir::{Function, Ir, Label, Lambda, Pat, Piece, Slot, Uses};
 use crate::items::{Body, Declared, Mode, Scope, declare, lifetimes};
 use crate::program::Program;
@@ -83,7 +83,7 @@ pub(crate) fn read_as<'a>(
     is_marked: bool,
 ) -> Result<Program, Diagnostic> {
     let declared = declare(file, mode)?;
-    let mut made = Made { statics: vec![Value::List(Vec::new())], ..Made::default() };
+    let mut made = ProgramTables { statics: vec![Value::List(Vec::new())], ..ProgramTables::default() };
     made.regions = is_marked.then(BTreeSet::new);
     let mut functions = Vec::with_capacity(declared.bodies.len());
     for (name, constant) in &declared.constants {
@@ -101,7 +101,7 @@ pub(crate) fn read_as<'a>(
     for function in &functions {
         crate::flow::check(function, &made.lambdas, &declared.world)?;
     }
-    let Made { lambdas, types, statics, templates, .. } = made;
+    let ProgramTables { lambdas, types, statics, templates, .. } = made;
     Ok(Program {
         functions,
         lambdas,
@@ -117,7 +117,7 @@ pub(crate) fn read_as<'a>(
 
 /// Tables and state shared by all functions while a program is compiled.
 #[derive(Default)]
-pub(crate) struct Made {
+pub(crate) struct ProgramTables {
     lambdas: Vec<Lambda>,
     types: Vec<Ty>,
     statics: Vec<Value>,
@@ -130,14 +130,14 @@ pub(crate) struct Made {
     learnt: guesses::Learnt,
 }
 
-fn function(declared: &Declared<'_>, made: &mut Made, body: &Body<'_>) -> Result<Function, Diagnostic> {
+fn function(declared: &Declared<'_>, made: &mut ProgramTables, body: &Body<'_>) -> Result<Function, Diagnostic> {
     let gives = body.signature.gives.clone();
     made.uses = Uses::default();
     let mut checker = Checker::new(declared, made, body.scope.clone(), gives.clone());
     let mut params = Vec::new();
     for (input, ty) in body.sig.inputs.iter().zip(&body.signature.params) {
         let at = match input {
-            syn::FnArg::Receiver(receiver) => Spot::from(receiver.self_token.span),
+            syn::FnArg::Receiver(receiver) => SourcePos::from(receiver.self_token.span),
             syn::FnArg::Typed(param) => pat::start(&param.pat),
         };
         checker.slot("", ty, at, false);
@@ -184,7 +184,7 @@ pub(crate) struct Typed {
 }
 
 /// The state of a closure whose body is being checked.
-struct Inside {
+struct ClosureScope {
     /// Number of variables that were in scope before the closure.
     names: usize,
     is_move: bool,
@@ -198,7 +198,7 @@ struct Inside {
 }
 
 /// A loop or labelled block whose body is being checked.
-struct Around {
+struct BreakScope {
     label: Option<String>,
     id: Label,
     /// The type of the `break` value, or `None` for `while` and `for`.
@@ -208,15 +208,15 @@ struct Around {
 }
 
 /// A deferred trait obligation: `ty` must satisfy the bound `of` once it is inferred.
-struct Pending {
+struct Obligation {
     ty: Ty,
     of: Ty,
-    at: Spot,
+    at: SourcePos,
 }
 
 pub(crate) struct Checker<'a> {
     declared: &'a Declared<'a>,
-    made: &'a mut Made,
+    made: &'a mut ProgramTables,
     /// The number of types and of closures that were created before this function.
     before: (usize, usize),
     /// The current expression nesting depth.
@@ -228,24 +228,24 @@ pub(crate) struct Checker<'a> {
     slots: Vec<Slot>,
     /// The name and slot of each variable in scope, in declaration order.
     names: Vec<(String, u16)>,
-    closures: Vec<Inside>,
+    closures: Vec<ClosureScope>,
     /// Whether the most recently checked closure mutates a captured variable.
     changes: bool,
     /// Whether the current statement has evaluated a diverging expression, as in `f(return)`.
     diverges: bool,
-    around: Vec<Around>,
+    around: Vec<BreakScope>,
     labels: Label,
     gives: Ty,
-    pending: Vec<Pending>,
+    pending: Vec<Obligation>,
     selections: traits::Selections,
     /// The integer literals seen so far, which are range-checked once their types are known.
-    literals: Vec<(Ty, i128, Spot)>,
+    literals: Vec<(Ty, i128, SourcePos)>,
     /// The stack of constants being checked, for detecting cyclic definitions.
     constants: Vec<String>,
 }
 
 impl<'a> Checker<'a> {
-    fn new(declared: &'a Declared<'a>, made: &'a mut Made, scope: Scope, gives: Ty) -> Self {
+    fn new(declared: &'a Declared<'a>, made: &'a mut ProgramTables, scope: Scope, gives: Ty) -> Self {
         Self {
             declared,
             before: (made.types.len(), made.lambdas.len()),
@@ -270,7 +270,7 @@ impl<'a> Checker<'a> {
     }
 
     /// Allocates a variable slot in the stack frame and returns its index.
-    fn slot(&mut self, name: &str, ty: &Ty, at: Spot, is_mutable: bool) -> u16 {
+    fn slot(&mut self, name: &str, ty: &Ty, at: SourcePos, is_mutable: bool) -> u16 {
         self.slots.push(Slot {
             name: name.to_owned(),
             ty: ty.clone(),
@@ -284,7 +284,7 @@ impl<'a> Checker<'a> {
 
     /// Allocates a slot for a temporary value.
     fn temp(&mut self, ty: &Ty) -> u16 {
-        self.slot("", ty, Spot::default(), true)
+        self.slot("", ty, SourcePos::default(), true)
     }
 
     fn type_id(&mut self, ty: &Ty) -> u32 {
@@ -325,7 +325,7 @@ impl<'a> Checker<'a> {
     /// Resolves all pending obligations, finalises the inferred types, and returns the function's slots.
     fn finish(mut self) -> Result<Vec<Slot>, Diagnostic> {
         let settled = self.settle_all();
-        self.infer.check_size(None, Spot::default)?;
+        self.infer.check_size(None, SourcePos::default)?;
         settled?;
         for (ty, value, at) in std::mem::take(&mut self.literals) {
             let Ty::Int(int) = self.infer.done(&ty) else { continue };
@@ -349,7 +349,7 @@ impl<'a> Checker<'a> {
             }
         }
         if self.slots.len() > 4_000 {
-            return Err(Diagnostic::reading(Spot::default(), "a function has too many variables")
+            return Err(Diagnostic::reading(SourcePos::default(), "a function has too many variables")
                 .help("split it into two functions"));
         }
         Ok(self.slots)
@@ -357,10 +357,10 @@ impl<'a> Checker<'a> {
 }
 
 /// Returns the source position at which an expression starts.
-pub(crate) fn start(of: &syn::Expr) -> Spot {
+pub(crate) fn start(of: &syn::Expr) -> SourcePos {
     use syn::Expr::*;
     let path =
-        |path: &syn::Path| path.segments.first().map_or_else(Spot::default, |it| it.ident.span().into());
+        |path: &syn::Path| path.segments.first().map_or_else(SourcePos::default, |it| it.ident.span().into());
     match of {
         Array(it) => it.bracket_token.span.open().into(),
         Assign(it) => start(&it.left),
@@ -409,7 +409,7 @@ pub(crate) fn start(of: &syn::Expr) -> Spot {
         Unsafe(it) => it.unsafe_token.span.into(),
         While(it) => it.while_token.span.into(),
         Yield(it) => it.yield_token.span.into(),
-        _ => Spot::default(),
+        _ => SourcePos::default(),
     }
 }
 

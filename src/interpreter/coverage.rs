@@ -8,15 +8,15 @@ use std::ops::Range;
 
 use proc_macro2::{TokenStream, TokenTree};
 
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::program::Program;
 
 /// The source range of a statement, branch or function body.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Region {
-    pub(crate) start: Spot,
+    pub(crate) start: SourcePos,
     /// The exclusive end of the source range.
-    pub(crate) end: Spot,
+    pub(crate) end: SourcePos,
 }
 
 /// A program instrumented to record which source regions its calls execute.
@@ -33,7 +33,7 @@ pub struct Recorder {
     program: Program,
     /// The start of each identifier, keyword, literal and `=>`, in source order. `=>` is included because it
     /// may be the only token of a skipped match arm.
-    words: Vec<Spot>,
+    words: Vec<SourcePos>,
     /// The length of each source line, in characters.
     line_lengths: Vec<u32>,
 }
@@ -48,7 +48,7 @@ pub struct Coverage {
 }
 
 impl Region {
-    fn contains(&self, spot: Spot) -> bool {
+    fn contains(&self, spot: SourcePos) -> bool {
         (self.start..self.end).contains(&spot)
     }
 }
@@ -117,7 +117,7 @@ impl Recorder {
     }
 }
 
-fn add_words(tokens: TokenStream, words: &mut Vec<Spot>) {
+fn add_words(tokens: TokenStream, words: &mut Vec<SourcePos>) {
     let mut tokens = tokens.into_iter().peekable();
     while let Some(token) = tokens.next() {
         let is_before_angle = matches!(tokens.peek(), Some(TokenTree::Punct(next)) if next.as_char() == '>');

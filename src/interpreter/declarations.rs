@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use crate::builtin::{self, CHAR, ENTRY, HEAP, OCCUPIED, REVERSE, STRING, VACANT};
-use crate::diagnostic::Spot;
+use crate::diagnostic::SourcePos;
 use crate::impls::{FROM, Impl};
 use crate::library::{self, Code, Signature};
 use crate::types::{Int, Name, Ty};
@@ -13,7 +13,7 @@ use crate::types::{Int, Name, Ty};
 #[derive(Clone, Debug)]
 pub(crate) struct Type {
     pub(crate) name: Name,
-    pub(crate) at: Spot,
+    pub(crate) at: SourcePos,
     pub(crate) generics: Vec<Name>,
     pub(crate) is_enum: bool,
     /// The variants of an enum. A struct has exactly one.
@@ -22,7 +22,7 @@ pub(crate) struct Type {
     pub(crate) default: usize,
     /// The traits that the type derives or implements.
     pub(crate) traits: Vec<Name>,
-    pub(crate) written: Vec<Written>,
+    pub(crate) written: Vec<ManualImpl>,
 }
 
 /// The value of [`Written::method`] for `Debug::fmt`, which distinguishes it from `Display::fmt`.
@@ -30,10 +30,10 @@ pub(crate) const DEBUG: &str = "Debug::fmt";
 
 /// The method of a manual `PartialEq`, `PartialOrd`, `Ord`, `Debug` or `Display` implementation.
 #[derive(Clone, Debug)]
-pub(crate) struct Written {
+pub(crate) struct ManualImpl {
     pub(crate) method: &'static str,
     pub(crate) function: u32,
-    pub(crate) at: Spot,
+    pub(crate) at: SourcePos,
     /// The names of the type's parameters in this `impl`.
     pub(crate) generics: Vec<Name>,
     /// The bounds of this `impl`, as (type, trait) pairs.
@@ -58,7 +58,7 @@ pub(crate) enum Kind {
 }
 
 impl Type {
-    pub(crate) fn written(&self, method: &str) -> Option<&Written> {
+    pub(crate) fn written(&self, method: &str) -> Option<&ManualImpl> {
         self.written.iter().find(|it| it.method == method)
     }
 
@@ -148,7 +148,7 @@ impl Declarations {
         let of = |name: &str, generics: Vec<Name>, variants: Vec<Variant>| Type {
             written: Vec::new(),
             name: name.into(),
-            at: Spot::default(),
+            at: SourcePos::default(),
             generics,
             is_enum: true,
             variants: (-i128::from(name == "Ordering")..)
@@ -174,7 +174,7 @@ impl Declarations {
     }
 
     /// Looks up a manually implemented trait method for `ty`, after removing any references.
-    pub(crate) fn written(&self, ty: &Ty, method: &str) -> Option<&Written> {
+    pub(crate) fn written(&self, ty: &Ty, method: &str) -> Option<&ManualImpl> {
         let Ty::Named(name, _) = ty.pointee() else { return None };
         self.types.get(name)?.written(method)
     }
@@ -367,7 +367,7 @@ impl Declarations {
 
     /// Returns a type's manual `Display`, `Debug` or `PartialEq` implementation, whose bounds apply instead
     /// of a derive's.
-    fn written_for(&self, name: &str, of: &str) -> Option<&Written> {
+    fn written_for(&self, name: &str, of: &str) -> Option<&ManualImpl> {
         let method = match of {
             "Display" => "fmt",
             "Debug" => DEBUG,

@@ -1,7 +1,7 @@
 //! Checks that a program defines the types and functions that its caller requires.
 
 use crate::declarations::Declarations;
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::items::{Mode, declare};
 use crate::library::Signature;
 use crate::types::Ty;
@@ -12,7 +12,7 @@ pub(crate) fn demand(world: &Declarations, expected: &str) -> Result<(), Diagnos
     for (name, ty) in demanded.world.types.iter().filter(|(_, ty)| ty.at.line > 0) {
         let Some(own) = world.types.get(name) else {
             let word = if ty.is_enum { "enum" } else { "struct" };
-            return Err(Diagnostic::reading(Spot::default(), format!("there is no `{word} {name}`"))
+            return Err(Diagnostic::reading(SourcePos::default(), format!("there is no `{word} {name}`"))
                 .help("it was in the starting program: *Start over* brings that back"));
         };
         if own.generics.len() != ty.generics.len() {
@@ -62,7 +62,7 @@ pub(crate) fn demand(world: &Declarations, expected: &str) -> Result<(), Diagnos
             if is_derived {
                 continue;
             }
-            let at = world.types.get(of).map_or_else(Spot::default, |own| own.at);
+            let at = world.types.get(of).map_or_else(SourcePos::default, |own| own.at);
             let what = if &**name == "default" {
                 format!("`{of}` needs `#[derive(Default)]`: each node begins with `{of}::default()`")
             } else {

@@ -6,14 +6,14 @@ use crate::text::shown;
 
 /// A source position with a 1-based line and column. Zero means that there is no specific position.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Spot {
+pub struct SourcePos {
     /// The 1-based line number.
     pub line: u32,
     /// The 1-based column, counted in characters.
     pub column: u32,
 }
 
-impl From<proc_macro2::Span> for Spot {
+impl From<proc_macro2::Span> for SourcePos {
     fn from(span: proc_macro2::Span) -> Self {
         let start = span.start();
         Self { line: start.line as u32, column: start.column as u32 + 1 }
@@ -22,7 +22,7 @@ impl From<proc_macro2::Span> for Spot {
 
 /// The kind of a diagnostic: a compile error, a run-time error or an exceeded limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum When {
+pub enum DiagnosticKind {
     /// A compile error: either `rustc` would also reject the code, or the interpreter does not support it.
     Reading,
     /// A run-time error: the compiled program would panic here, or did not terminate.
@@ -37,7 +37,7 @@ pub enum When {
     Unwritten,
 }
 
-impl When {
+impl DiagnosticKind {
     /// Returns whether an interpreter limit was exceeded, in which case the compiled program might continue.
     #[must_use]
     pub fn is_limit(self) -> bool {
@@ -49,9 +49,9 @@ impl When {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Diagnostic {
     /// The source position of the error.
-    pub at: Spot,
+    pub at: SourcePos,
     /// The kind of error, such as a compile error or a panic.
-    pub when: When,
+    pub when: DiagnosticKind,
     /// The error message, without a final full stop.
     pub what: String,
     /// A suggested fix, or an empty string.
@@ -59,29 +59,29 @@ pub struct Diagnostic {
 }
 
 impl Diagnostic {
-    pub(crate) fn reading(at: impl Into<Spot>, what: impl Into<String>) -> Self {
-        Self { at: at.into(), when: When::Reading, what: shown(&what.into()), help: String::new() }
+    pub(crate) fn reading(at: impl Into<SourcePos>, what: impl Into<String>) -> Self {
+        Self { at: at.into(), when: DiagnosticKind::Reading, what: shown(&what.into()), help: String::new() }
     }
 
     /// Creates an error for code that the interpreter does not support, although it may be valid Rust.
-    pub(crate) fn unsupported(at: impl Into<Spot>, what: &str, help: &str) -> Self {
+    pub(crate) fn unsupported(at: impl Into<SourcePos>, what: &str, help: &str) -> Self {
         Self::reading(at, format!("{what} isn't supported here")).help(help)
     }
 
-    pub(crate) fn running(at: Spot, what: impl Into<String>) -> Self {
-        Self { at, when: When::Running, what: what.into(), help: String::new() }
+    pub(crate) fn running(at: SourcePos, what: impl Into<String>) -> Self {
+        Self { at, when: DiagnosticKind::Running, what: what.into(), help: String::new() }
     }
 
-    pub(crate) fn spent(at: Spot, what: impl Into<String>) -> Self {
-        Self { when: When::Spent, ..Self::running(at, what) }
+    pub(crate) fn spent(at: SourcePos, what: impl Into<String>) -> Self {
+        Self { when: DiagnosticKind::Spent, ..Self::running(at, what) }
     }
 
-    pub(crate) fn deep(at: Spot, what: impl Into<String>) -> Self {
-        Self { when: When::Deep, ..Self::running(at, what) }
+    pub(crate) fn deep(at: SourcePos, what: impl Into<String>) -> Self {
+        Self { when: DiagnosticKind::Deep, ..Self::running(at, what) }
     }
 
-    pub(crate) fn full(at: Spot, what: impl Into<String>) -> Self {
-        Self { when: When::Full, ..Self::running(at, what) }
+    pub(crate) fn full(at: SourcePos, what: impl Into<String>) -> Self {
+        Self { when: DiagnosticKind::Full, ..Self::running(at, what) }
     }
 
     pub(crate) fn help(mut self, help: impl Into<String>) -> Self {

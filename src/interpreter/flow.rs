@@ -14,12 +14,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::builtin::{ENTRY, OCCUPIED, VACANT};
 use crate::declarations::Declarations;
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::ir::{Function, Ir, Lambda, Slot};
 use crate::types::Ty;
-use graph::{Graph, Path, Stays, Step, Var, Way};
+use graph::{Graph, Path, BorrowsVariable, Step, Var, Projection};
 
-pub(crate) use graph::{Holds, named_fields};
+pub(crate) use graph::{ReturnBorrows, named_fields};
 
 /// Borrow-checks a function and all closures inside it.
 pub(crate) fn check(of: &Function, lambdas: &[Lambda], world: &Declarations) -> Result<(), Diagnostic> {
@@ -41,7 +41,7 @@ fn check_with(
     graph.takers.clone_from(&of.takers);
     ends::forbid(&mut graph, of.lenders);
     for (slot, pat) in of.params.iter().enumerate() {
-        graph.pattern(pat, &Path { root: slot, way: Vec::new() }, Spot::default());
+        graph.pattern(pat, &Path { root: slot, way: Vec::new() }, SourcePos::default());
     }
     look(&mut graph, &of.body, lambdas, None)
 }
@@ -59,7 +59,7 @@ fn look(
         let mut inner = Graph::new(graph.slots, lambdas, graph.world);
         inner.is_lenient = graph.is_lenient;
         for (slot, pat) in &lambda.params {
-            inner.pattern(pat, &Path { root: usize::from(*slot), way: Vec::new() }, Spot::default());
+            inner.pattern(pat, &Path { root: usize::from(*slot), way: Vec::new() }, SourcePos::default());
         }
         look(&mut inner, &lambda.body, lambdas, Some(lambda))?;
     }
@@ -70,7 +70,7 @@ fn look(
 #[derive(Clone, Debug, Default, PartialEq)]
 struct State {
     /// The places that may have been moved out of, each with the position of the move.
-    moved: BTreeMap<Path, Spot>,
+    moved: BTreeMap<Path, SourcePos>,
     /// The variables that may have been assigned. `unset` holds those that may still be uninitialised.
     set: BTreeSet<Var>,
     unset: BTreeSet<Var>,
@@ -119,7 +119,7 @@ struct Flow<'g, 'a> {
 
 /// The kind of access to a place.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Deed {
+enum AccessKind {
     Read,
     Borrow,
     BorrowMutably,
@@ -182,7 +182,7 @@ impl Flow<'_, '_> {
             Step::Lend(loan, into) => {
                 let of = &self.graph.loans[*loan].of;
                 let mut held = BTreeSet::from([*loan]);
-                let derefs = of.way.iter().filter(|way| **way == Way::Deref).count();
+                let derefs = of.way.iter().filter(|way| **way == Projection::Deref).count();
                 if derefs == 1 || derefs > 1 && !self.graph.is_lenient {
                     held.extend(state.of(of.root));
                 }
@@ -199,8 +199,8 @@ impl Flow<'_, '_> {
                     let stays = |loan: &usize| {
                         let loan = &self.graph.loans[*loan];
                         loan.of.root != path.root
-                            || loan.of.way.first() != Some(&Way::Deref)
-                            || loan.closure == Some(Stays::Yes)
+                            || loan.of.way.first() != Some(&Projection::Deref)
+                            || loan.closure == Some(BorrowsVariable::Yes)
                     };
                     held.retain(stays);
                     state.held.values_mut().for_each(|loans| loans.retain(stays));
@@ -227,8 +227,8 @@ impl Flow<'_, '_> {
             }
             Step::Call { args, holds, pours, into, what, begins } => {
                 let mut held: BTreeSet<usize> = holds.iter().flat_map(|var| state.of(*var)).collect();
-                if matches!(what, Holds::First | Holds::Inner)
-                    || matches!(what, Holds::Of(bits) | Holds::AtMost(bits) if bits & 1 == 1)
+                if matches!(what, ReturnBorrows::First | ReturnBorrows::Inner)
+                    || matches!(what, ReturnBorrows::Of(bits) | ReturnBorrows::AtMost(bits) if bits & 1 == 1)
                 {
                     let first = args.first().map_or_else(BTreeSet::new, |first| state.of(*first));
                     held.extend(first.iter().flat_map(|loan| state.of(self.graph.loans[*loan].of.root)));
@@ -238,7 +238,7 @@ impl Flow<'_, '_> {
                 {
                     held.insert(loan + 1);
                 }
-                if *what != Holds::All {
+                if *what != ReturnBorrows::All {
                     held.retain(|loan| !self.graph.loans[*loan].is_kept);
                 }
                 state.hold(*into, held);
@@ -279,10 +279,10 @@ impl Flow<'_, '_> {
         let mut ty = slot.ty.clone();
         for way in &path.way {
             ty = match (way, &ty) {
-                (Way::Deref, Ty::Ref(_, to)) => (**to).clone(),
-                (Way::Item, Ty::Slice(of) | Ty::Array(of, _)) => (**of).clone(),
-                (Way::Item, Ty::Named(_, args)) if !args.is_empty() => args[0].clone(),
-                (Way::Part(part), Ty::Tuple(parts)) => {
+                (Projection::Deref, Ty::Ref(_, to)) => (**to).clone(),
+                (Projection::Item, Ty::Slice(of) | Ty::Array(of, _)) => (**of).clone(),
+                (Projection::Item, Ty::Named(_, args)) if !args.is_empty() => args[0].clone(),
+                (Projection::Part(part), Ty::Tuple(parts)) => {
                     parts.get(usize::from(*part)).cloned().unwrap_or(Ty::Never)
                 }
                 // For other types, it is enough to know whether the whole value can hold a reference.
@@ -290,7 +290,7 @@ impl Flow<'_, '_> {
             };
         }
         // A reference copied from behind another reference can outlive that one.
-        let is_inner = self.graph.is_lenient && path.way.contains(&Way::Deref);
+        let is_inner = self.graph.is_lenient && path.way.contains(&Projection::Deref);
         if !is_inner && ty.any(&mut can_lend) { state.of(path.root) } else { BTreeSet::new() }
     }
 
@@ -320,25 +320,25 @@ impl Flow<'_, '_> {
     /// it.
     fn judge(&self, state: &State, step: &Step, live: &BTreeSet<Var>) -> Result<(), Diagnostic> {
         match step {
-            Step::Copy(path, into, at) => self.touch(state, path, (Deed::Read, *at), live, &[*into]),
-            Step::Move(path, into, at) => self.touch(state, path, (Deed::Move, *at), live, &[*into]),
+            Step::Copy(path, into, at) => self.touch(state, path, (AccessKind::Read, *at), live, &[*into]),
+            Step::Move(path, into, at) => self.touch(state, path, (AccessKind::Move, *at), live, &[*into]),
             Step::Lend(loan, into) => {
                 let loan = &self.graph.loans[*loan];
                 // Two-phase borrow: a receiver is only borrowed as shared until the call starts.
                 let touch = |deed| self.touch(state, &loan.of, (deed, loan.at), live, &[*into]);
-                if loan.is_mutable && (!loan.is_later || touch(Deed::Borrow).is_err()) {
-                    return touch(Deed::BorrowMutably);
+                if loan.is_mutable && (!loan.is_later || touch(AccessKind::Borrow).is_err()) {
+                    return touch(AccessKind::BorrowMutably);
                 }
-                touch(Deed::Borrow)
+                touch(AccessKind::Borrow)
             }
             Step::Set(path, value, at) => {
                 if path.way.is_empty() {
                     self.set_once(state, path.root, *at)?;
                 }
-                if path.way.contains(&Way::Deref) {
+                if path.way.contains(&Projection::Deref) {
                     ends::put(self, path.root, &state.of(*value), *at)?;
                 }
-                self.touch(state, path, (Deed::Assign, *at), live, &[*value])
+                self.touch(state, path, (AccessKind::Assign, *at), live, &[*value])
             }
             Step::Put(list, values, at) => {
                 let put = values.iter().flat_map(|value| state.of(*value)).collect();
@@ -350,7 +350,7 @@ impl Flow<'_, '_> {
             Step::Call { args, begins: Some(loan), into, .. } => {
                 let loan = &self.graph.loans[*loan];
                 let needed: BTreeSet<Var> = live.iter().chain(&args[1..]).copied().collect();
-                self.touch(state, &loan.of, (Deed::BorrowMutably, loan.at), &needed, &[args[0], *into])
+                self.touch(state, &loan.of, (AccessKind::BorrowMutably, loan.at), &needed, &[args[0], *into])
             }
             Step::Return(value) => ends::returned(self, state, *value),
             Step::End(slots) => ends::ended(self, state, slots, live),
@@ -359,7 +359,7 @@ impl Flow<'_, '_> {
     }
 
     /// Checks that a variable declared without `mut` is assigned at most once.
-    fn set_once(&self, state: &State, var: Var, at: Spot) -> Result<(), Diagnostic> {
+    fn set_once(&self, state: &State, var: Var, at: SourcePos) -> Result<(), Diagnostic> {
         match self.slot(var) {
             Some(slot) if slot.is_late && !slot.is_mutable && state.set.contains(&var) => {
                 let what = format!("cannot assign twice to immutable variable `{}`", slot.name);
@@ -376,12 +376,12 @@ impl Flow<'_, '_> {
         &self,
         state: &State,
         path: &Path,
-        (deed, at): (Deed, Spot),
+        (deed, at): (AccessKind, SourcePos),
         live: &BTreeSet<Var>,
         done: &[Var],
     ) -> Result<(), Diagnostic> {
         let name = self.name(path);
-        if deed != Deed::Assign
+        if deed != AccessKind::Assign
             && state.unset.contains(&path.root)
             && let Some(slot) = self.slot(path.root)
         {
@@ -392,10 +392,10 @@ impl Flow<'_, '_> {
             let is_part = path.root == moved.root
                 && (path.way.starts_with(&moved.way) || moved.way.starts_with(&path.way));
             // A moved place may be assigned a new value.
-            is_part && (deed != Deed::Assign || moved.way.len() < path.way.len())
+            is_part && (deed != AccessKind::Assign || moved.way.len() < path.way.len())
         };
         if let Some((moved, from)) = state.moved.iter().find(|(moved, _)| empties(moved)) {
-            let verb = if matches!(deed, Deed::Borrow | Deed::BorrowMutably) { "borrow" } else { "use" };
+            let verb = if matches!(deed, AccessKind::Borrow | AccessKind::BorrowMutably) { "borrow" } else { "use" };
             let what = format!("{verb} of moved value: `{}`", self.name(moved));
             let help = if *from == at {
                 "the next iteration of the loop uses it again: clone it, or borrow it with `&`".to_owned()
@@ -406,7 +406,7 @@ impl Flow<'_, '_> {
         }
         for (holder, loans) in &state.held {
             let is_gone =
-                done.contains(holder) || deed == Deed::Assign && path.way.is_empty() && *holder == path.root;
+                done.contains(holder) || deed == AccessKind::Assign && path.way.is_empty() && *holder == path.root;
             if is_gone || !live.contains(holder) {
                 continue;
             }
@@ -420,21 +420,21 @@ impl Flow<'_, '_> {
         Ok(())
     }
 
-    fn clash(&self, name: &str, (deed, at): (Deed, Spot), loan: &graph::Loan) -> Diagnostic {
+    fn clash(&self, name: &str, (deed, at): (AccessKind, SourcePos), loan: &graph::Loan) -> Diagnostic {
         let how = if loan.is_mutable { "mutable" } else { "immutable" };
         let what = match deed {
-            Deed::Read => format!("cannot use `{name}` because it was mutably borrowed"),
-            Deed::Borrow => {
+            AccessKind::Read => format!("cannot use `{name}` because it was mutably borrowed"),
+            AccessKind::Borrow => {
                 format!("cannot borrow `{name}` as immutable because it is also borrowed as {how}")
             }
-            Deed::BorrowMutably if loan.is_mutable => {
+            AccessKind::BorrowMutably if loan.is_mutable => {
                 format!("cannot borrow `{name}` as mutable more than once at a time")
             }
-            Deed::BorrowMutably => {
+            AccessKind::BorrowMutably => {
                 format!("cannot borrow `{name}` as mutable because it is also borrowed as {how}")
             }
-            Deed::Assign => format!("cannot assign to `{name}` because it is borrowed"),
-            Deed::Move => format!("cannot move out of `{name}` because it is borrowed"),
+            AccessKind::Assign => format!("cannot assign to `{name}` because it is borrowed"),
+            AccessKind::Move => format!("cannot move out of `{name}` because it is borrowed"),
         };
         let at = if at.line == 0 { loan.at } else { at };
         let help = if loan.at.line == at.line || loan.at.line == 0 {
@@ -454,9 +454,9 @@ impl Flow<'_, '_> {
         let mut ty = slot.ty.clone();
         for way in &path.way {
             match (way, ty.clone()) {
-                (Way::Deref, Ty::Ref(_, to)) => ty = *to,
-                (Way::Item, _) => name += "[_]",
-                (Way::Part(part), Ty::Named(of, _)) => {
+                (Projection::Deref, Ty::Ref(_, to)) => ty = *to,
+                (Projection::Item, _) => name += "[_]",
+                (Projection::Part(part), Ty::Named(of, _)) => {
                     let own = self.graph.world.types.get(&of).filter(|own| !own.is_enum);
                     let Some((field, of)) =
                         own.and_then(|own| own.variants[0].fields.get(usize::from(*part)))
@@ -466,14 +466,14 @@ impl Flow<'_, '_> {
                     name += &format!(".{field}");
                     ty = of.clone();
                 }
-                (Way::Part(part), Ty::Tuple(parts)) => {
+                (Projection::Part(part), Ty::Tuple(parts)) => {
                     name += &format!(".{part}");
                     ty = parts.get(usize::from(*part)).cloned().unwrap_or(Ty::Never);
                 }
                 _ => return name,
             }
         }
-        if path.way == [Way::Deref] { format!("*{name}") } else { name }
+        if path.way == [Projection::Deref] { format!("*{name}") } else { name }
     }
 }
 
@@ -507,9 +507,9 @@ fn keeps_references(ty: &Ty) -> bool {
 }
 
 /// Returns whether an access to `path` conflicts with a live loan.
-fn clashes(path: &Path, deed: Deed, loan: &graph::Loan) -> bool {
+fn clashes(path: &Path, deed: AccessKind, loan: &graph::Loan) -> bool {
     let is_mutable = loan.is_mutable && !loan.is_later;
-    if path.root != loan.of.root || !is_mutable && matches!(deed, Deed::Read | Deed::Borrow) {
+    if path.root != loan.of.root || !is_mutable && matches!(deed, AccessKind::Read | AccessKind::Borrow) {
         return false;
     }
     let (here, there) = (&path.way, &loan.of.way);
@@ -519,5 +519,5 @@ fn clashes(path: &Path, deed: Deed, loan: &graph::Loan) -> bool {
     }
     // Reassigning or moving a reference does not affect the data that it points to.
     let behind = there.get(here.len()..).unwrap_or(&[]);
-    !(matches!(deed, Deed::Assign | Deed::Move) && behind.contains(&Way::Deref))
+    !(matches!(deed, AccessKind::Assign | AccessKind::Move) && behind.contains(&Projection::Deref))
 }

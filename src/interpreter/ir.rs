@@ -3,8 +3,8 @@
 use std::ops::Range;
 
 use crate::coverage::Region;
-use crate::diagnostic::{Diagnostic, Spot};
-use crate::flow::Holds;
+use crate::diagnostic::{Diagnostic, SourcePos};
+use crate::flow::ReturnBorrows;
 use crate::machine::Native;
 use crate::types::{Name, Ty};
 use crate::value::Value;
@@ -19,27 +19,27 @@ pub(crate) type Label = u16;
 #[derive(Clone, Debug)]
 pub(crate) enum Ir {
     Const(Value),
-    Copy(At, Spot),
-    Move(At, Spot),
-    Borrow(At, Lent, Spot),
-    Set(At, Box<Ir>, Spot),
-    Math(Math, TyId, Box<Ir>, Box<Ir>, Spot),
-    SetMath(Math, TyId, At, Box<Ir>, Spot),
+    Copy(PlaceExpr, SourcePos),
+    Move(PlaceExpr, SourcePos),
+    Borrow(PlaceExpr, BorrowKind, SourcePos),
+    Set(PlaceExpr, Box<Ir>, SourcePos),
+    Math(Math, TyId, Box<Ir>, Box<Ir>, SourcePos),
+    SetMath(Math, TyId, PlaceExpr, Box<Ir>, SourcePos),
     /// A comparison, which dereferences both operands.
     Compare(Relation, TyId, Box<Ir>, Box<Ir>),
     Not(TyId, Box<Ir>),
-    Negate(TyId, Box<Ir>, Spot),
+    Negate(TyId, Box<Ir>, SourcePos),
     And(Box<Ir>, Box<Ir>),
     Or(Box<Ir>, Box<Ir>),
     If(Box<Ir>, Box<Ir>, Box<Ir>),
     /// Tests whether a place matches a pattern, and binds the pattern's variables if it does.
-    Is(At, Box<Pat>, Spot),
+    Is(PlaceExpr, Box<Pat>, SourcePos),
     /// `matches!` with a guard: an [`Ir::Is`] test, followed by the guard expression.
     Guarded(Box<Ir>, Box<Ir>),
-    Match(At, Vec<Arm>, Spot),
-    Loop(Label, Box<Ir>, Spot),
+    Match(PlaceExpr, Vec<Arm>, SourcePos),
+    Loop(Label, Box<Ir>, SourcePos),
     /// A `for` loop: its label, pattern, slot for the current item, iterator and body.
-    For(Label, Box<Pat>, u16, Box<Ir>, Box<Ir>, Spot),
+    For(Label, Box<Pat>, u16, Box<Ir>, Box<Ir>, SourcePos),
     /// A labelled block, which `break` can exit.
     Named(Label, Box<Ir>),
     Break(Label, Box<Ir>),
@@ -47,17 +47,17 @@ pub(crate) enum Ir {
     Return(Box<Ir>),
     /// A sequence of expressions that evaluates to the last one, with the points at which its variables go
     /// out of scope.
-    Block(Vec<Ir>, Vec<End>),
+    Block(Vec<Ir>, Vec<ScopeEnd>),
     List(Vec<Ir>),
-    Repeat(Box<Ir>, Box<Ir>, Spot),
+    Repeat(Box<Ir>, Box<Ir>, SourcePos),
     Variant(u16, Vec<Ir>),
     /// A call of a user-defined function: its ID, arguments, type arguments, and what the result may borrow.
-    Call(u32, Vec<Ir>, Box<[(Name, TyId)]>, Holds, Spot),
-    Native(Native, Vec<Ir>, Box<Site>),
-    CallValue(At, Vec<Ir>, Spot),
-    Closure(u32, Spot),
+    Call(u32, Vec<Ir>, Box<[(Name, TyId)]>, ReturnBorrows, SourcePos),
+    Native(Native, Vec<Ir>, Box<CallSite>),
+    CallValue(PlaceExpr, Vec<Ir>, SourcePos),
+    Closure(u32, SourcePos),
     Cast(TyId, Box<Ir>),
-    Default(TyId, Spot),
+    Default(TyId, SourcePos),
     Stop(Box<Diagnostic>),
     /// A coverage marker around an expression, used only by [`crate::Recorder`]. It costs no execution step.
     Mark(Region, Box<Ir>),
@@ -65,14 +65,14 @@ pub(crate) enum Ir {
 
 /// The end of a scope within a block: `slots` are dropped after the statement at index `after`.
 #[derive(Clone, Debug)]
-pub(crate) struct End {
+pub(crate) struct ScopeEnd {
     pub(crate) after: usize,
     pub(crate) slots: Range<u16>,
 }
 
 /// The kind of a borrow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Lent {
+pub(crate) enum BorrowKind {
     /// A shared borrow: `&place`.
     Shared,
     /// A mutable borrow: `&mut place`.
@@ -83,7 +83,7 @@ pub(crate) enum Lent {
     Text,
 }
 
-impl Lent {
+impl BorrowKind {
     pub(crate) fn of(is_mutable: bool) -> Self {
         if is_mutable { Self::Mutable } else { Self::Shared }
     }
@@ -91,18 +91,18 @@ impl Lent {
 
 /// A place expression, which denotes a memory location rather than a value.
 #[derive(Clone, Debug)]
-pub(crate) enum At {
+pub(crate) enum PlaceExpr {
     Slot(u16),
     /// A borrowed constant in a static slot, which lives as long as the program.
     Static(u16),
     /// A borrowed constant expression, which is evaluated into the given static slot.
     Promoted(u16, Box<Ir>),
-    Part(Box<At>, u16),
-    Index(Box<At>, Box<Ir>, Spot),
+    Part(Box<PlaceExpr>, u16),
+    Index(Box<PlaceExpr>, Box<Ir>, SourcePos),
     /// A subslice of a list. The expression gives the start and, optionally, the exclusive end.
-    Stretch(Box<At>, Box<Ir>, Spot),
+    Stretch(Box<PlaceExpr>, Box<Ir>, SourcePos),
     /// The target of the reference stored at the inner place.
-    Deref(Box<At>),
+    Deref(Box<PlaceExpr>),
     /// A temporary: the expression is evaluated and stored in the given slot.
     Temp(u16, Box<Ir>),
 }
@@ -165,8 +165,8 @@ pub(crate) enum Relation {
 
 /// The source position and type information of a call to a standard library function.
 #[derive(Clone, Debug)]
-pub(crate) struct Site {
-    pub(crate) at: Spot,
+pub(crate) struct CallSite {
+    pub(crate) at: SourcePos,
     /// The receiver's type, without references.
     pub(crate) on: TyId,
     pub(crate) gives: TyId,
@@ -175,7 +175,7 @@ pub(crate) struct Site {
     /// The function's qualified name, such as `Vec::push`.
     pub(crate) name: &'static str,
     /// The arguments from which the result may borrow.
-    pub(crate) holds: Holds,
+    pub(crate) holds: ReturnBorrows,
     /// Whether `holds` may overestimate what the result borrows.
     pub(crate) may_hold_less: bool,
     /// A scratch slot for a value that the result refers to but that has no other storage, as for `peek`.
@@ -218,7 +218,7 @@ pub(crate) struct Slot {
     /// The variable's name, or an empty string for a temporary.
     pub(crate) name: String,
     pub(crate) ty: Ty,
-    pub(crate) at: Spot,
+    pub(crate) at: SourcePos,
     pub(crate) is_mutable: bool,
     /// Whether the variable is declared without an initialiser and assigned later.
     pub(crate) is_late: bool,
@@ -228,17 +228,17 @@ pub(crate) struct Slot {
 
 /// A variable captured by a closure, with its slots outside and inside the closure.
 #[derive(Clone, Debug)]
-pub(crate) struct Taken {
+pub(crate) struct Capture {
     pub(crate) outer: u16,
     pub(crate) inner: u16,
-    pub(crate) how: Taking,
+    pub(crate) how: CaptureMode,
     /// The path and capture mode of each field, if a `move` closure captures only some of the variable's
     /// fields.
-    pub(crate) fields: Vec<(Vec<u16>, Taking)>,
+    pub(crate) fields: Vec<(Vec<u16>, CaptureMode)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Taking {
+pub(crate) enum CaptureMode {
     Copy,
     Move,
     /// A non-`move` closure reborrows the target of a reference, so that it can outlive the variable that
@@ -254,7 +254,7 @@ pub(crate) struct Lambda {
     pub(crate) params: Vec<(u16, Pat)>,
     pub(crate) body: Ir,
     /// The variables captured into the closure's own slots.
-    pub(crate) taken: Vec<Taken>,
+    pub(crate) taken: Vec<Capture>,
     /// The range of slots that are local to the closure.
     pub(crate) own: Range<u16>,
     pub(crate) gives: Ty,

@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 use syn::{Fields, Item, ReturnType};
 
 use crate::declarations::{Declarations, Imports, Kind, Type, Variant};
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::library::{Code, Signature};
 use crate::types::{Name, Ty};
 pub(crate) use inner::is_known_within;
@@ -53,7 +53,7 @@ pub(crate) struct Scope {
     /// All bounds in scope, in the same format as [`Signature::bounds`].
     pub(crate) bounds: Vec<(Ty, Ty)>,
     /// The position of an unsupported bound that was ignored, such as `where Vec<T>: Clone`.
-    pub(crate) ignored_bound: Option<Spot>,
+    pub(crate) ignored_bound: Option<SourcePos>,
     /// The function's local imports and nested items.
     pub(crate) imports: Imports,
     /// Whether this is a trait's default method, which cannot access the fields of `Self`.
@@ -98,7 +98,7 @@ pub(crate) struct Declared<'a> {
     /// The (trait name, type name) pair of each trait `impl` in the program.
     having: Vec<(String, String)>,
     /// The types declared inside functions: each type's name, and the start and end of the enclosing body.
-    inner: Vec<(String, Spot, Spot)>,
+    inner: Vec<(String, SourcePos, SourcePos)>,
     /// Counts expansions of generic type aliases, which must be limited because nesting makes them grow
     /// exponentially.
     expansions: Cell<u32>,
@@ -143,7 +143,7 @@ const ABSENT: &[(&str, &str)] = &[
 ];
 
 /// Builds the error for an unsupported name, with a suggested alternative if there is one.
-pub(crate) fn unknown(at: impl Into<Spot>, what: &str) -> Diagnostic {
+pub(crate) fn unknown(at: impl Into<SourcePos>, what: &str) -> Diagnostic {
     let help = ABSENT.iter().find(|(name, _)| *name == what).map_or("", |(_, help)| help);
     Diagnostic::reading(at, format!("`{what}` isn't supported here")).help(help)
 }
@@ -230,7 +230,7 @@ impl<'a> Declared<'a> {
             )),
             Item::Macro(item) => {
                 let at =
-                    item.mac.path.segments.first().map_or_else(Spot::default, |it| it.ident.span().into());
+                    item.mac.path.segments.first().map_or_else(SourcePos::default, |it| it.ident.span().into());
                 Err(Diagnostic::reading(at, "macros of your own aren't supported here")
                     .help("write a function"))
             }
@@ -238,7 +238,7 @@ impl<'a> Declared<'a> {
                 Err(Diagnostic::reading(item.union_token.span, "`union` isn't supported here")
                     .help("use `enum`"))
             }
-            _ => Err(Diagnostic::reading(Spot::default(), "this declaration isn't supported here")
+            _ => Err(Diagnostic::reading(SourcePos::default(), "this declaration isn't supported here")
                 .help("use `struct`, `enum`, `impl`, `fn` and `const`")),
         }
     }
@@ -274,7 +274,7 @@ impl<'a> Declared<'a> {
         if generics.lifetimes().next().is_some() {
             self.lent.push(name.to_string());
         }
-        let at = Spot::from(name.span());
+        let at = SourcePos::from(name.span());
         let ty = Type {
             name: name.to_string().into(),
             at,
@@ -347,7 +347,7 @@ impl<'a> Declared<'a> {
                     .help("write `<'a>` after the type's name, and `&'a` here; or keep a `Vec`"));
             }
             if known.contains(&name) {
-                let at = field.ident.as_ref().map_or_else(Spot::default, |it| it.span().into());
+                let at = field.ident.as_ref().map_or_else(SourcePos::default, |it| it.span().into());
                 return Err(Diagnostic::reading(at, format!("field `{name}` is already declared")));
             }
             known.push(name.clone());

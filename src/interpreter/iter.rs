@@ -3,12 +3,12 @@
 
 mod way;
 
-use crate::diagnostic::Spot;
-use crate::machine::{Machine, Out, PARTS};
+use crate::diagnostic::SourcePos;
+use crate::machine::{Machine, EvalResult, PARTS};
 use crate::value::{Closure, Place, Value};
 
 #[doc(hidden)]
-pub use way::Way;
+pub use way::IterConversion;
 pub(crate) use way::{hash_order, of};
 
 /// The run-time state of an iterator in the interpreted program. Counts supplied by the program are `u64`,
@@ -52,7 +52,7 @@ pub enum Iter {
     Peekable(Box<Iter>, Option<Option<Value>>),
     /// The `flatten` adapter: the outer iterator, the current inner iterators at the front and at the back,
     /// and the conversion from an outer item to an iterator.
-    Flat(Box<Iter>, Option<Box<Iter>>, Option<Box<Iter>>, Way),
+    Flat(Box<Iter>, Option<Box<Iter>>, Option<Box<Iter>>, IterConversion),
     /// Yields subslices of `length` elements whose starts are `step` apart, for `chunks` and `windows`.
     Stretches {
         list: Place,
@@ -96,16 +96,16 @@ impl Iter {
         }
     }
 
-    pub(crate) fn next(&mut self, m: &mut Machine<'_>) -> Out<Option<Value>> {
+    pub(crate) fn next(&mut self, m: &mut Machine<'_>) -> EvalResult<Option<Value>> {
         self.advance(m, false)
     }
 
-    pub(crate) fn back(&mut self, m: &mut Machine<'_>) -> Out<Option<Value>> {
+    pub(crate) fn back(&mut self, m: &mut Machine<'_>) -> EvalResult<Option<Value>> {
         self.advance(m, true)
     }
 
     /// Skips `skipped` items and returns the next one. A bounded range skips in constant time.
-    pub(crate) fn nth(&mut self, m: &mut Machine<'_>, skipped: u64) -> Out<Option<Value>> {
+    pub(crate) fn nth(&mut self, m: &mut Machine<'_>, skipped: u64) -> EvalResult<Option<Value>> {
         if let Self::Numbers(at, end) = self {
             *at += i128::from(skipped).min((*end - *at).max(0));
         } else {
@@ -152,15 +152,15 @@ impl Iter {
 
     /// Returns the number of remaining items like [`Iter::left`], but fails if it is unknown. Used for `len`
     /// and for reverse iteration.
-    pub(crate) fn length(&self, m: &Machine<'_>) -> Out<u64> {
+    pub(crate) fn length(&self, m: &Machine<'_>) -> EvalResult<u64> {
         match self.left() {
             Some(left) => Ok(left),
-            None => m.fail(Spot::default(), "the length of this iterator isn't known before it has run"),
+            None => m.fail(SourcePos::default(), "the length of this iterator isn't known before it has run"),
         }
     }
 
-    fn advance(&mut self, m: &mut Machine<'_>, from_back: bool) -> Out<Option<Value>> {
-        m.pay(1, Spot::default())?;
+    fn advance(&mut self, m: &mut Machine<'_>, from_back: bool) -> EvalResult<Option<Value>> {
+        m.pay(1, SourcePos::default())?;
         Ok(match self {
             Self::Values(values) => {
                 if from_back {
@@ -198,7 +198,7 @@ impl Iter {
                 // Like compiled Rust, compute the successor first, so the maximum overflows before it is
                 // yielded.
                 if at == max {
-                    return m.fail(Spot::default(), "attempt to add with overflow");
+                    return m.fail(SourcePos::default(), "attempt to add with overflow");
                 }
                 *at += 1;
                 Some(Value::Int(*at - 1))
@@ -263,7 +263,7 @@ impl Iter {
 
     /// Returns the next item from the front, for the iterators that do not handle both directions alike.
     #[inline(never)]
-    fn forward(&mut self, m: &mut Machine<'_>) -> Out<Option<Value>> {
+    fn forward(&mut self, m: &mut Machine<'_>) -> EvalResult<Option<Value>> {
         Ok(match self {
             Self::TakeWhile(inner, f) => {
                 let Some(items) = inner else { return Ok(None) };
@@ -330,13 +330,13 @@ impl Iter {
             Self::Cycle(whole, current) => match current.next(m)? {
                 Some(item) => Some(item),
                 None => {
-                    m.pay(whole.weight(), Spot::default())?;
+                    m.pay(whole.weight(), SourcePos::default())?;
                     *current = whole.clone();
                     current.next(m)?
                 }
             },
             Self::Repeat(value) => {
-                m.pay(value.weight(), Spot::default())?;
+                m.pay(value.weight(), SourcePos::default())?;
                 Some(value.clone())
             }
             Self::FromFn(f) => payload(m.invoke(f, [])?),
@@ -351,7 +351,7 @@ impl Iter {
 
     /// Returns the next item from the back, for the iterators that need their remaining length to find it.
     #[inline(never)]
-    fn back_by_length(&mut self, m: &mut Machine<'_>) -> Out<Option<Value>> {
+    fn back_by_length(&mut self, m: &mut Machine<'_>) -> EvalResult<Option<Value>> {
         let left = self.length(m)?;
         if left == 0 {
             return Ok(None);
@@ -402,17 +402,17 @@ impl Iter {
                 *end = if length == step { from } else { *end - 1 };
                 Some(item)
             }
-            _ => return m.fail(Spot::default(), "this iterator can't be reversed"),
+            _ => return m.fail(SourcePos::default(), "this iterator can't be reversed"),
         })
     }
 
     /// Collects all remaining items. Fails if they exceed the maximum list length.
-    pub(crate) fn rest(mut self, m: &mut Machine<'_>) -> Out<Vec<Value>> {
+    pub(crate) fn rest(mut self, m: &mut Machine<'_>) -> EvalResult<Vec<Value>> {
         let mut items = Vec::new();
         while let Some(item) = self.next(m)? {
             items.push(item);
             if items.len() > PARTS {
-                return m.full(Spot::default(), format!("a list can have at most {PARTS} items here"));
+                return m.full(SourcePos::default(), format!("a list can have at most {PARTS} items here"));
             }
         }
         Ok(items)
@@ -435,9 +435,9 @@ fn flat(
     m: &mut Machine<'_>,
     outer: &mut Iter,
     (front, back): (&mut Option<Box<Iter>>, &mut Option<Box<Iter>>),
-    way: Way,
+    way: IterConversion,
     from_back: bool,
-) -> Out<Option<Value>> {
+) -> EvalResult<Option<Value>> {
     let (near, far) = if from_back { (back, front) } else { (front, back) };
     loop {
         if let Some(inner) = near {
@@ -466,8 +466,8 @@ pub(crate) fn payload(option: Value) -> Option<Value> {
 pub(crate) fn with_ref<T>(
     m: &mut Machine<'_>,
     value: &Value,
-    call: impl FnOnce(&mut Machine<'_>, Value) -> Out<T>,
-) -> Out<T> {
+    call: impl FnOnce(&mut Machine<'_>, Value) -> EvalResult<T>,
+) -> EvalResult<T> {
     let place = Place::slot(m.stack.len());
     m.stack.push(value.clone());
     let done = call(m, Value::Ref(place));

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::value::Value;
 
 /// Minimum number of steps that a call must take for its result to be cached.
@@ -18,15 +18,15 @@ pub(crate) type Key = Vec<i128>;
 pub(crate) type Answer = (Result<Value, Diagnostic>, String);
 
 /// A cached call: its result and output, and the values of its arguments after the call.
-type Done = (Answer, Vec<Value>);
+type CachedCall = (Answer, Vec<Value>);
 
 #[derive(Debug, Default)]
 pub(crate) struct Ledger {
     /// Total number of interpreter steps used by all calls so far.
     pub(crate) spent: u64,
     /// The most expensive call so far: its step count, function name and source position.
-    longest: (u32, String, Spot),
-    known: BTreeMap<Key, Done>,
+    longest: (u32, String, SourcePos),
+    known: BTreeMap<Key, CachedCall>,
 }
 
 impl Ledger {
@@ -52,7 +52,7 @@ impl Ledger {
 
     pub(crate) fn note(
         &mut self,
-        (name, at, steps): (&str, Spot, u32),
+        (name, at, steps): (&str, SourcePos, u32),
         key: Option<Key>,
         done: &Answer,
         given: &[&mut Value],

@@ -52,10 +52,10 @@ mod types;
 mod value;
 
 pub use coverage::{Coverage, Recorder, Region};
-pub use diagnostic::{Diagnostic, Spot, When};
+pub use diagnostic::{Diagnostic, SourcePos, DiagnosticKind};
 pub use harness::{Outcome, Tested, run_tests};
 pub use machine::{CALLS, STEPS, duration};
-pub use outline::Outlined;
+pub use outline::FunctionOutline;
 pub use program::{Program, Traced};
 pub use shape::{Fields, Shape};
 pub use text::MAX_BYTES;

@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 use syn::{GenericArgument, GenericParam, PathArguments, ReturnType, TypeParamBound, WherePredicate};
 
 use crate::builtin;
-use crate::diagnostic::Spot;
+use crate::diagnostic::SourcePos;
 use crate::machine::Native;
 use crate::natives;
 use crate::types::{Int, Name, Ty};
@@ -32,7 +32,7 @@ pub(crate) struct Signature {
     pub(crate) bounds: Vec<(Ty, Ty)>,
     pub(crate) code: Code,
     /// Source position of the function's definition in the learner's program.
-    pub(crate) at: Spot,
+    pub(crate) at: SourcePos,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -153,7 +153,7 @@ fn read_function(
             code.unwrap_or(|_, _, _| unreachable!("a test holds that")),
             keep(format!("{of}::{name}")),
         ),
-        at: Spot::default(),
+        at: SourcePos::default(),
     };
     (name, signature)
 }

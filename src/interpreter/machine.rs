@@ -18,14 +18,14 @@ mod writer;
 use std::cell::Cell;
 
 use crate::coverage::Region;
-use crate::diagnostic::{Diagnostic, Spot, When};
-use crate::ir::{At, Ir, Label, Lent, Pat, Site, Style, Taking};
+use crate::diagnostic::{Diagnostic, SourcePos, DiagnosticKind};
+use crate::ir::{PlaceExpr, Ir, Label, BorrowKind, Pat, CallSite, Style, CaptureMode};
 use crate::program::Program;
 use crate::value::{Closure, Place, Value};
 pub use arithmetic::duration;
 pub(crate) use arithmetic::{calculate, calculate_float};
 pub(crate) use generics::TypeArguments;
-pub(crate) use order::By;
+pub(crate) use order::ComparisonType;
 
 /// Maximum number of interpreter steps in one top-level call.
 pub const STEPS: u32 = 100_000;
@@ -38,13 +38,13 @@ const NESTING: u16 = 400;
 pub(crate) const PARTS: usize = 65_535;
 
 /// The native implementation of a standard library function.
-pub(crate) type Native = fn(&mut Machine<'_>, Vec<Value>, &Site) -> Out;
+pub(crate) type Native = fn(&mut Machine<'_>, Vec<Value>, &CallSite) -> EvalResult;
 
-pub(crate) type Out<T = Value> = Result<T, Stop>;
+pub(crate) type EvalResult<T = Value> = Result<T, Unwind>;
 
 /// The reason why evaluation left an expression early: an error, `break`, `continue` or `return`.
 #[derive(Debug)]
-pub(crate) enum Stop {
+pub(crate) enum Unwind {
     Diagnostic(Box<Diagnostic>),
     Break(Label, Box<Value>),
     Continue(Label),
@@ -78,7 +78,7 @@ pub(crate) struct Machine<'p> {
     /// A source line number. Calls made at or before this line to functions defined after it are recorded in
     /// `traced`.
     pub(crate) traced_up_to: u32,
-    pub(crate) traced: Vec<(&'p str, Spot)>,
+    pub(crate) traced: Vec<(&'p str, SourcePos)>,
     /// The stack slot of a list whose reads are recorded in `last_read`.
     pub(crate) watched: Option<u16>,
     /// Indices of the last two distinct elements of the `watched` list that were read since an assertion last
@@ -117,7 +117,7 @@ impl<'p> Machine<'p> {
     }
 
     /// Deducts `cost` from the remaining step budget, or fails if the budget is too small.
-    pub(crate) fn pay(&mut self, cost: usize, at: Spot) -> Out<()> {
+    pub(crate) fn pay(&mut self, cost: usize, at: SourcePos) -> EvalResult<()> {
         match u32::try_from(cost).ok().and_then(|cost| self.steps.checked_sub(cost)) {
             Some(left) => {
                 self.steps = left;
@@ -125,13 +125,13 @@ impl<'p> Machine<'p> {
             }
             None => {
                 let fault = Diagnostic::spent(at, format!("still running after {STEPS} steps"));
-                Err(Stop::Diagnostic(Box::new(fault.help("does the loop come to an end?"))))
+                Err(Unwind::Diagnostic(Box::new(fault.help("does the loop come to an end?"))))
             }
         }
     }
 
     /// Calls a user-defined function whose arguments are on the stack, beginning at index `start`.
-    pub(crate) fn call(&mut self, function: u32, start: usize, at: Spot) -> Out {
+    pub(crate) fn call(&mut self, function: u32, start: usize, at: SourcePos) -> EvalResult {
         let program = self.program;
         let function = &program.functions[function as usize];
         if function.line > self.traced_up_to && at.line <= self.traced_up_to {
@@ -143,7 +143,7 @@ impl<'p> Machine<'p> {
             pat => self.bind(pat, Place::slot(self.frame + slot)),
         });
         let done = match bound.and_then(|()| self.run(&function.body)) {
-            Err(Stop::Return(value)) => Ok(*value),
+            Err(Unwind::Return(value)) => Ok(*value),
             done => done,
         };
         self.end(caller);
@@ -160,10 +160,10 @@ impl<'p> Machine<'p> {
     }
 
     /// Pushes a stack frame with `slots` slots at index `start`, and returns the start of the caller's frame.
-    fn begin(&mut self, start: usize, slots: usize, name: &str, at: Spot) -> Out<usize> {
+    fn begin(&mut self, start: usize, slots: usize, name: &str, at: SourcePos) -> EvalResult<usize> {
         if self.calls.len() == usize::from(CALLS) || start + slots > usize::from(u16::MAX) {
             let fault = Diagnostic::deep(at, format!("`{name}` recurses more than {CALLS} calls deep"));
-            return Err(Stop::Diagnostic(Box::new(fault.help("does the recursion come to an end?"))));
+            return Err(Unwind::Diagnostic(Box::new(fault.help("does the recursion come to an end?"))));
         }
         self.stack.resize_with(start + slots, Value::default);
         self.begun += 1;
@@ -193,7 +193,7 @@ impl<'p> Machine<'p> {
     ///
     /// If that frame is gone, for example because its function returned an iterator, the closure gets a new
     /// frame. Such a closure has captured everything it needs.
-    pub(crate) fn invoke(&mut self, closure: &mut Closure, args: impl IntoIterator<Item = Value>) -> Out {
+    pub(crate) fn invoke(&mut self, closure: &mut Closure, args: impl IntoIterator<Item = Value>) -> EvalResult {
         let program = self.program;
         let lambda = &program.lambdas[closure.id as usize];
         let (depth, call) = closure.made_in;
@@ -202,8 +202,8 @@ impl<'p> Machine<'p> {
             std::mem::replace(&mut self.frame, closure.frame as usize)
         } else {
             let slots = usize::from(lambda.own.end);
-            self.pay(slots / 16, Spot::default())?;
-            self.begin(self.stack.len(), slots, "this closure", Spot::default())?
+            self.pay(slots / 16, SourcePos::default())?;
+            self.begin(self.stack.len(), slots, "this closure", SourcePos::default())?
         };
         for (taken, value) in lambda.taken.iter().zip(&mut closure.taken) {
             self.stack[self.frame + usize::from(taken.inner)] = std::mem::take(value);
@@ -217,7 +217,7 @@ impl<'p> Machine<'p> {
         });
         let outer = std::mem::replace(&mut self.type_arguments, closure.type_arguments.clone());
         let done = match bound.and_then(|()| self.run(&lambda.body)) {
-            Err(Stop::Return(value)) => Ok(*value),
+            Err(Unwind::Return(value)) => Ok(*value),
             done => done,
         };
         self.type_arguments = outer;
@@ -232,16 +232,16 @@ impl<'p> Machine<'p> {
         done
     }
 
-    pub(crate) fn fail<T>(&self, at: Spot, what: impl Into<String>) -> Out<T> {
-        Err(Stop::Diagnostic(Box::new(Diagnostic::running(at, what))))
+    pub(crate) fn fail<T>(&self, at: SourcePos, what: impl Into<String>) -> EvalResult<T> {
+        Err(Unwind::Diagnostic(Box::new(Diagnostic::running(at, what))))
     }
 
     /// Fails with a diagnostic reporting that a size limit was exceeded.
-    pub(crate) fn full<T>(&self, at: Spot, what: impl Into<String>) -> Out<T> {
-        Err(Stop::Diagnostic(Box::new(Diagnostic::full(at, what))))
+    pub(crate) fn full<T>(&self, at: SourcePos, what: impl Into<String>) -> EvalResult<T> {
+        Err(Unwind::Diagnostic(Box::new(Diagnostic::full(at, what))))
     }
 
-    pub(crate) fn run(&mut self, ir: &Ir) -> Out {
+    pub(crate) fn run(&mut self, ir: &Ir) -> EvalResult {
         if self.steps == 0 || self.nesting == NESTING {
             return self.exhausted();
         }
@@ -253,14 +253,14 @@ impl<'p> Machine<'p> {
     }
 
     #[cold]
-    fn exhausted(&mut self) -> Out {
+    fn exhausted(&mut self) -> EvalResult {
         if self.steps == 0 {
-            return self.pay(1, Spot::default()).map(|()| Value::Gone);
+            return self.pay(1, SourcePos::default()).map(|()| Value::Gone);
         }
-        self.fail(Spot::default(), "expressions and calls are nested too deeply")
+        self.fail(SourcePos::default(), "expressions and calls are nested too deeply")
     }
 
-    fn step(&mut self, ir: &Ir) -> Out {
+    fn step(&mut self, ir: &Ir) -> EvalResult {
         match ir {
             Ir::Const(Value::Int(number)) => Ok(Value::Int(*number)),
             Ir::Const(value) => Ok(value.clone()),
@@ -282,7 +282,7 @@ impl<'p> Machine<'p> {
                 let place = self.find(at)?;
                 match self.look(place) {
                     Value::Gone => self.fail(*spot, "borrow of moved value"),
-                    text if *lent == Lent::Text => Ok(self.referent(text).clone()),
+                    text if *lent == BorrowKind::Text => Ok(self.referent(text).clone()),
                     _ => Ok(Value::Ref(place)),
                 }
             }
@@ -349,9 +349,9 @@ impl<'p> Machine<'p> {
                     done => done,
                 }
             }
-            Ir::Return(value) => Err(Stop::Return(Box::new(self.run(value)?))),
-            Ir::Break(label, value) => Err(Stop::Break(*label, Box::new(self.run(value)?))),
-            Ir::Continue(label) => Err(Stop::Continue(*label)),
+            Ir::Return(value) => Err(Unwind::Return(Box::new(self.run(value)?))),
+            Ir::Break(label, value) => Err(Unwind::Break(*label, Box::new(self.run(value)?))),
+            Ir::Continue(label) => Err(Unwind::Continue(*label)),
             _ => self.step_rare(ir),
         }
     }
@@ -359,7 +359,7 @@ impl<'p> Machine<'p> {
     /// Evaluates the less common kinds of expression. Separate from `step` so that the common kinds use
     /// little of the host's stack.
     #[inline(never)]
-    fn step_rare(&mut self, ir: &Ir) -> Out {
+    fn step_rare(&mut self, ir: &Ir) -> EvalResult {
         match ir {
             Ir::Is(at, pat, _) => {
                 let place = self.find(at)?;
@@ -371,7 +371,7 @@ impl<'p> Machine<'p> {
             }
             Ir::Guarded(is, guard) => {
                 let Ir::Is(at, pat, _) = &**is else { unreachable!("a guard follows a pattern") };
-                self.pay(1, Spot::default())?;
+                self.pay(1, SourcePos::default())?;
                 let place = self.find(at)?;
                 Ok(Value::Bool(self.fits(pat, place)? && self.bind_guarded(pat, place, guard)?))
             }
@@ -394,8 +394,8 @@ impl<'p> Machine<'p> {
             }
             Ir::Loop(label, body, spot) => loop {
                 match self.run(body) {
-                    Err(Stop::Break(to, value)) if to == *label => return Ok(*value),
-                    Err(Stop::Continue(to)) if to == *label => {}
+                    Err(Unwind::Break(to, value)) if to == *label => return Ok(*value),
+                    Err(Unwind::Continue(to)) if to == *label => {}
                     done => drop(located(done, *spot)?),
                 }
             },
@@ -403,7 +403,7 @@ impl<'p> Machine<'p> {
                 self.run_for(*label, pat, *slot, items, body, *spot)
             }
             Ir::Named(label, body) => match self.run(body) {
-                Err(Stop::Break(to, value)) if to == *label => Ok(*value),
+                Err(Unwind::Break(to, value)) if to == *label => Ok(*value),
                 done => done,
             },
             Ir::Not(ty, value) => Ok(match (self.run(value)?, self.int(*ty)) {
@@ -439,11 +439,11 @@ impl<'p> Machine<'p> {
                 let program = self.program;
                 let mut taken = Vec::new();
                 for it in &program.lambdas[*id as usize].taken {
-                    let at = At::Slot(it.outer);
+                    let at = PlaceExpr::Slot(it.outer);
                     taken.push(match it.how {
-                        Taking::Move if it.fields.is_empty() => self.run(&Ir::Move(at, *spot))?,
-                        Taking::Move => self.take_fields(&at, &it.fields)?,
-                        Taking::Copy | Taking::Lend => self.run(&Ir::Copy(at, *spot))?,
+                        CaptureMode::Move if it.fields.is_empty() => self.run(&Ir::Move(at, *spot))?,
+                        CaptureMode::Move => self.take_fields(&at, &it.fields)?,
+                        CaptureMode::Copy | CaptureMode::Lend => self.run(&Ir::Copy(at, *spot))?,
                     });
                 }
                 let made_in = ((self.calls.len() - 1) as u16, self.calls[self.calls.len() - 1]);
@@ -455,14 +455,14 @@ impl<'p> Machine<'p> {
                 let program = self.program;
                 self.default(&program.types[*ty as usize], *spot)
             }
-            Ir::Stop(fault) => Err(Stop::Diagnostic(fault.clone())),
+            Ir::Stop(fault) => Err(Unwind::Diagnostic(fault.clone())),
             Ir::Mark(region, inner) => self.run_marked(*region, inner),
             _ => unreachable!("`step` does the others"),
         }
     }
 
     #[inline(never)]
-    fn run_for(&mut self, label: Label, pat: &Pat, slot: u16, items: &Ir, body: &Ir, spot: Spot) -> Out {
+    fn run_for(&mut self, label: Label, pat: &Pat, slot: u16, items: &Ir, body: &Ir, spot: SourcePos) -> EvalResult {
         let Value::Iter(mut items) = self.run(items)? else { return Ok(Value::unit()) };
         let place = Place::slot(self.frame + usize::from(slot));
         while let Some(item) = items.next(self)? {
@@ -470,15 +470,15 @@ impl<'p> Machine<'p> {
             *self.look_mut(place) = item;
             self.bind(pat, place)?;
             match self.run(body) {
-                Err(Stop::Break(to, _)) if to == label => break,
-                Err(Stop::Continue(to)) if to == label => {}
+                Err(Unwind::Break(to, _)) if to == label => break,
+                Err(Unwind::Continue(to)) if to == label => {}
                 done => drop(located(done, spot)?),
             }
         }
         Ok(Value::unit())
     }
 
-    fn all(&mut self, parts: &[Ir]) -> Out<Vec<Value>> {
+    fn all(&mut self, parts: &[Ir]) -> EvalResult<Vec<Value>> {
         let mut values = Vec::with_capacity(parts.len());
         for part in parts {
             values.push(self.run(part)?);
@@ -486,30 +486,30 @@ impl<'p> Machine<'p> {
         Ok(values)
     }
 
-    fn test(&mut self, ir: &Ir) -> Out<bool> {
+    fn test(&mut self, ir: &Ir) -> EvalResult<bool> {
         Ok(matches!(self.run(ir)?, Value::Bool(true)))
     }
 }
 
 /// If `done` is an error without a source position, sets the position to `at`, that of the enclosing loop or
 /// call.
-fn located(done: Out, at: Spot) -> Out {
+fn located(done: EvalResult, at: SourcePos) -> EvalResult {
     done.map_err(|stop| match stop {
-        Stop::Diagnostic(mut fault) if fault.at == Spot::default() => {
+        Unwind::Diagnostic(mut fault) if fault.at == SourcePos::default() => {
             fault.at = at;
-            Stop::Diagnostic(fault)
+            Unwind::Diagnostic(fault)
         }
         stop => stop,
     })
 }
 
-impl From<Diagnostic> for Stop {
+impl From<Diagnostic> for Unwind {
     fn from(fault: Diagnostic) -> Self {
         Self::Diagnostic(Box::new(fault))
     }
 }
 
-impl Stop {
+impl Unwind {
     /// Extracts the error that ended a call. Panics on `break`, `continue` or `return`, which never escape a
     /// call.
     pub(crate) fn into_fault(self) -> Diagnostic {
@@ -523,6 +523,6 @@ impl Stop {
 }
 
 /// Creates the diagnostic for reaching a placeholder for unwritten code.
-pub(crate) fn unwritten(at: Spot) -> Diagnostic {
-    Diagnostic { at, when: When::Unwritten, what: "not written yet".to_owned(), help: String::new() }
+pub(crate) fn unwritten(at: SourcePos) -> Diagnostic {
+    Diagnostic { at, when: DiagnosticKind::Unwritten, what: "not written yet".to_owned(), help: String::new() }
 }

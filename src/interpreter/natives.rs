@@ -10,8 +10,8 @@ mod numbers;
 mod options;
 mod texts;
 
-use crate::diagnostic::Spot;
-use crate::machine::{Machine, Native, Out};
+use crate::diagnostic::SourcePos;
+use crate::machine::{Machine, Native, EvalResult};
 use crate::value::{Closure, Place, Value};
 
 /// Returns the native implementation of the function `name` of the type or module `of`.
@@ -66,21 +66,21 @@ fn closure(value: Value) -> Box<Closure> {
     }
 }
 
-fn bool(value: bool) -> Out {
+fn bool(value: bool) -> EvalResult {
     Ok(Value::Bool(value))
 }
 
-fn int(value: usize) -> Out {
+fn int(value: usize) -> EvalResult {
     Ok(Value::Int(value as i128))
 }
 
-fn some(value: Option<Value>) -> Out {
+fn some(value: Option<Value>) -> EvalResult {
     Ok(Value::option(value))
 }
 
 /// Returns an interpreted `Option` holding a reference to element `index` of the value at `of`, or `None` if
 /// `index` is `None`.
-fn part(m: &Machine<'_>, of: Place, index: Option<usize>) -> Out {
+fn part(m: &Machine<'_>, of: Place, index: Option<usize>) -> EvalResult {
     match index {
         Some(index) => some(Some(Value::Ref(m.part(of, index)?))),
         None => some(None),
@@ -100,7 +100,7 @@ fn index(value: &Value) -> usize {
 
 /// Calls the `key` closure on `item`. The interpreter's borrow checker accepts `|item| &item.name`, so
 /// anything that the key borrows from the item is copied.
-fn sort_key(m: &mut Machine<'_>, item: &Value, key: &mut Closure) -> Out {
+fn sort_key(m: &mut Machine<'_>, item: &Value, key: &mut Closure) -> EvalResult {
     fn detach(m: &Machine<'_>, value: &mut Value, lent: usize) {
         match value {
             Value::Ref(place) if usize::from(place.root) >= lent => {
@@ -125,21 +125,21 @@ fn sort_key(m: &mut Machine<'_>, item: &Value, key: &mut Closure) -> Out {
 fn sort(
     m: &mut Machine<'_>,
     items: Vec<Value>,
-    mut is_before: impl FnMut(&mut Machine<'_>, &Value, &Value) -> Out<bool>,
-) -> Out<Vec<Value>> {
+    mut is_before: impl FnMut(&mut Machine<'_>, &Value, &Value) -> EvalResult<bool>,
+) -> EvalResult<Vec<Value>> {
     let mut sorted: Vec<Value> = Vec::with_capacity(items.len());
     for item in items {
         let (mut low, mut high) = (0, sorted.len());
         while low < high {
             let middle = usize::midpoint(low, high);
-            m.pay(1, Spot::default())?;
+            m.pay(1, SourcePos::default())?;
             if is_before(m, &item, &sorted[middle])? {
                 high = middle;
             } else {
                 low = middle + 1;
             }
         }
-        m.pay((sorted.len() - low) / 16, Spot::default())?;
+        m.pay((sorted.len() - low) / 16, SourcePos::default())?;
         sorted.insert(low, item);
     }
     Ok(sorted)

@@ -1,6 +1,6 @@
 //! The call graph of a program, for callers that look for dead code.
 
-use crate::diagnostic::Spot;
+use crate::diagnostic::SourcePos;
 use crate::library::Code;
 use crate::program::Program;
 use crate::types::{Name, Ty};
@@ -8,13 +8,13 @@ use crate::types::{Name, Ty};
 /// A summary of one function: its signature, and the functions and fields that its body uses.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
-pub struct Outlined {
+pub struct FunctionOutline {
     /// The function's path, in the form that [`Program::call`] accepts.
     pub path: String,
     /// The function's name: the last segment of its path.
     pub name: String,
     /// Source position of the function's name.
-    pub at: Spot,
+    pub at: SourcePos,
     /// The parameter types as text, such as `&mut Node`, including that of `self`.
     pub params: Vec<String>,
     /// Whether the function returns something other than `()`.
@@ -30,8 +30,8 @@ pub struct Outlined {
 impl Program {
     /// Returns a summary of every function in the program, except test-only functions.
     #[must_use]
-    pub fn outline(&self) -> Vec<Outlined> {
-        let mut all = vec![Outlined::default(); self.functions.len()];
+    pub fn outline(&self) -> Vec<FunctionOutline> {
+        let mut all = vec![FunctionOutline::default(); self.functions.len()];
         for ((owner, name), signature) in &self.world.functions {
             let Code::Own(id) = signature.code else { continue };
             let uses = &self.functions[id as usize].uses;
@@ -39,7 +39,7 @@ impl Program {
                 let own = self.world.types.get(owner).filter(|own| !own.is_enum)?;
                 Some(format!("{owner}::{}", own.variants.first()?.fields.get(usize::from(*place))?.0))
             };
-            all[id as usize] = Outlined {
+            all[id as usize] = FunctionOutline {
                 path: if owner.is_empty() { name.to_string() } else { format!("{owner}::{name}") },
                 name: crate::text::shown(name),
                 at: signature.at,

@@ -6,11 +6,11 @@ use std::collections::BTreeSet;
 use crate::builtin::{CHAR, DURATION, STRING};
 use crate::coverage::Region;
 use crate::declarations::Declarations;
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::ir::{Function, Lambda, Piece};
 use crate::ledger::{Answer, Ledger};
 use crate::library::Signature;
-use crate::machine::{Machine, Out, PARTS, STEPS, Stop};
+use crate::machine::{Machine, EvalResult, PARTS, STEPS, Unwind};
 use crate::shape::Shape;
 use crate::types::Ty;
 use crate::value::{Place, Value};
@@ -58,7 +58,7 @@ pub struct Traced<'p> {
     /// The lines that the call printed.
     pub printed: Vec<String>,
     /// The callee's name and the call site of each recorded call.
-    pub calls: Vec<(&'p str, Spot)>,
+    pub calls: Vec<(&'p str, SourcePos)>,
     /// The coverage regions that the call entered. Empty unless the program belongs to a [`crate::Recorder`].
     pub entered: Vec<Region>,
 }
@@ -188,7 +188,7 @@ impl Program {
             }
         }
         let done = machine
-            .call(id, start, Spot::default())
+            .call(id, start, SourcePos::default())
             .and_then(|mut value| machine.own(&mut value).map(|()| value));
         let steps = STEPS - machine.steps;
         let borrowed = given.iter_mut().zip(params).filter(|(_, ty)| is_lent(ty));
@@ -199,10 +199,10 @@ impl Program {
         }
         let printed = std::mem::take(&mut machine.printed);
         if done.is_ok() && weight > PARTS {
-            let fault = Diagnostic::full(Spot::default(), format!("more than {PARTS} values are stored"));
+            let fault = Diagnostic::full(SourcePos::default(), format!("more than {PARTS} values are stored"));
             return ((Err(fault.help("does something grow with every call?")), printed), steps);
         }
-        ((done.map_err(Stop::into_fault), printed), steps)
+        ((done.map_err(Unwind::into_fault), printed), steps)
     }
 
     /// Returns the total number of steps taken by all calls so far. Calls answered from the cache take none.
@@ -225,9 +225,9 @@ impl Program {
     /// Fails under the same conditions as [`Program::call`].
     pub fn make_default(&self, name: &str) -> Result<Value, Diagnostic> {
         let mut machine = Machine::new(self, STEPS);
-        let made = machine.default(&Ty::named(name, []), Spot::default());
+        let made = machine.default(&Ty::named(name, []), SourcePos::default());
         self.printed.replace(machine.printed);
-        made.map_err(Stop::into_fault)
+        made.map_err(Unwind::into_fault)
     }
 
     /// Checks that the program defines the `expected` functions with matching signatures. `expected` is a
@@ -245,7 +245,7 @@ impl Program {
     /// Returns the source position and parameter count (including `self`) of the function with the path
     /// `name`, if it exists.
     #[must_use]
-    pub fn function(&self, name: &str) -> Option<(Spot, usize)> {
+    pub fn function(&self, name: &str) -> Option<(SourcePos, usize)> {
         self.world.function(name).map(|found| (found.at, found.params.len()))
     }
 
@@ -284,7 +284,7 @@ impl Program {
 impl Machine<'_> {
     /// Replaces every reference in `value` with a copy of its referent, so that it can be returned to the
     /// host.
-    fn own(&mut self, value: &mut Value) -> Out<()> {
+    fn own(&mut self, value: &mut Value) -> EvalResult<()> {
         while let Value::Ref(place) = value {
             *value = self.copy(*place)?;
         }
@@ -292,7 +292,7 @@ impl Machine<'_> {
     }
 
     /// Evaluates `Default::default()` for the type `ty`.
-    pub(crate) fn default(&mut self, ty: &Ty, at: Spot) -> Out {
+    pub(crate) fn default(&mut self, ty: &Ty, at: SourcePos) -> EvalResult {
         self.pay(1, at)?;
         let program = self.program;
         Ok(match ty {
@@ -307,11 +307,11 @@ impl Machine<'_> {
             _ if ty.is(STRING) => Value::Str("".into()),
             Ty::Bool => Value::Bool(false),
             Ty::Tuple(parts) => {
-                Value::List(parts.iter().map(|part| self.default(part, at)).collect::<Out<_>>()?)
+                Value::List(parts.iter().map(|part| self.default(part, at)).collect::<EvalResult<_>>()?)
             }
             Ty::Array(of, length) => {
                 self.pay(*length, at)?;
-                Value::List((0..*length).map(|_| self.default(of, at)).collect::<Out<_>>()?)
+                Value::List((0..*length).map(|_| self.default(of, at)).collect::<EvalResult<_>>()?)
             }
             Ty::Ref(_, to) if matches!(**to, Ty::Str) => Value::Str("".into()),
             Ty::Named(name, args) => match program.world.default_of(name) {
@@ -335,7 +335,7 @@ impl Machine<'_> {
                             .fields
                             .iter()
                             .map(|(_, ty)| self.default(&program.world.normalised(own.with(ty, args)), at));
-                        let fields = fields.collect::<Out<Vec<_>>>()?;
+                        let fields = fields.collect::<EvalResult<Vec<_>>>()?;
                         if own.is_enum {
                             Value::Variant(own.default as u16, fields)
                         } else {
@@ -350,8 +350,8 @@ impl Machine<'_> {
     }
 
     /// Stores `value` in the call site's spare stack slot and returns a reference to it.
-    pub(crate) fn keep(&mut self, value: Value, site: &crate::ir::Site) -> Out {
-        let place = self.find(&crate::ir::At::Slot(site.spare))?;
+    pub(crate) fn keep(&mut self, value: Value, site: &crate::ir::CallSite) -> EvalResult {
+        let place = self.find(&crate::ir::PlaceExpr::Slot(site.spare))?;
         *self.look_mut(place) = value;
         Ok(Value::Ref(place))
     }

@@ -2,7 +2,7 @@
 
 use crate::builtin::{CHAR, DURATION, FLOAT, FLOAT32, HEAP, REVERSE, STRING};
 use crate::declarations::Declarations;
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::types::{MAX_TYPE_PARTS, Ty};
 
 /// Maximum nesting depth of a [`Shape`].
@@ -46,7 +46,7 @@ pub type Fields = Vec<(String, Shape)>;
 
 /// Builds the `Shape` of the declared type called `name`.
 pub(crate) fn of(world: &Declarations, name: &str) -> Result<Shape, Diagnostic> {
-    let at = world.types.get(name).map_or_else(Spot::default, |own| own.at);
+    let at = world.types.get(name).map_or_else(SourcePos::default, |own| own.at);
     Walk { world, parts: 0, at }.shape(&Ty::named(name, []), 0)
 }
 
@@ -54,7 +54,7 @@ struct Walk<'a> {
     world: &'a Declarations,
     parts: usize,
     /// Source position of the innermost type declaration being visited, for error messages.
-    at: Spot,
+    at: SourcePos,
 }
 
 impl Walk<'_> {

@@ -9,7 +9,7 @@ mod names;
 
 use proc_macro2::{Delimiter, Group, TokenStream, TokenTree};
 
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::types::Int;
 pub(crate) use cfg::Build;
 pub(crate) use modules::in_crate;
@@ -27,7 +27,7 @@ const STRETCH: usize = 300;
 pub(crate) fn parse(text: &str, build: Build) -> Result<syn::File, Diagnostic> {
     if text.len() > MAX_BYTES {
         let fault = Diagnostic::reading(
-            Spot::default(),
+            SourcePos::default(),
             format!("the program has {} bytes, but the limit is {MAX_BYTES}", text.len()),
         );
         return Err(fault.help("leave out what the exercise does not need"));
@@ -43,7 +43,7 @@ pub(crate) fn parse(text: &str, build: Build) -> Result<syn::File, Diagnostic> {
         |bad| {
             let what = bad.to_string();
             let what = what.replace("unexpected end of input, ", "something is missing here: ");
-            let at = Spot::from(bad.span());
+            let at = SourcePos::from(bad.span());
             if let Some(end) =
                 end_before(text, at).filter(|_| what.contains("expected `;`") || what == "expected `,`")
             {
@@ -76,18 +76,18 @@ fn regrouped(old: &Group, tokens: TokenStream) -> TokenTree {
 
 /// If only whitespace precedes `at` on its line, returns the position at which the previous line of code
 /// ends.
-fn end_before(text: &str, at: Spot) -> Option<Spot> {
+fn end_before(text: &str, at: SourcePos) -> Option<SourcePos> {
     let lines: Vec<&str> = text.lines().take(at.line as usize).collect();
     let (last, above) = lines.split_last()?;
     let is_first = last.chars().take((at.column as usize).saturating_sub(1)).all(char::is_whitespace);
     let code = |line: &str| line.split("//").next().unwrap_or_default().trim_end().chars().count();
     let line = above.iter().rposition(|line| code(line) > 0).filter(|_| is_first)?;
-    Some(Spot { line: line as u32 + 1, column: code(above[line]) as u32 })
+    Some(SourcePos { line: line as u32 + 1, column: code(above[line]) as u32 })
 }
 
 /// Returns help text for a syntax error, or an empty string. Recognises syntax from other languages and
 /// common omissions.
-fn way_out(text: &str, at: Spot, what: &str) -> String {
+fn way_out(text: &str, at: SourcePos, what: &str) -> String {
     let Some(line) = text.lines().nth((at.line as usize).wrapping_sub(1)) else { return String::new() };
     let place =
         line.char_indices().nth((at.column as usize).saturating_sub(1)).map_or(line.len(), |(it, _)| it);
@@ -133,7 +133,7 @@ fn way_out(text: &str, at: Spot, what: &str) -> String {
 
 /// Checks that brackets are balanced and not nested too deeply, and reports the first error.
 fn brackets(text: &str) -> Result<(), Diagnostic> {
-    let mut open: Vec<(char, Spot)> = Vec::new();
+    let mut open: Vec<(char, SourcePos)> = Vec::new();
     let (mut line, mut column) = (1, 0);
     let mut rest = text.chars().peekable();
     let mut before = ' ';
@@ -146,7 +146,7 @@ fn brackets(text: &str) -> Result<(), Diagnostic> {
     let mut suspect = None;
     while let Some(c) = rest.next() {
         column += 1;
-        let at = Spot { line, column };
+        let at = SourcePos { line, column };
         match c {
             '\n' => (line, column) = (line + 1, 0),
             '/' if rest.peek() == Some(&'/') => {

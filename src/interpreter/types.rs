@@ -4,14 +4,14 @@ use std::fmt;
 use std::sync::Arc;
 
 use crate::builtin::{FLOAT, FLOAT32, short};
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 
 /// Maximum number of nodes in a fully expanded type. Without a limit, each `let b = (a, a);` would double the
 /// size.
 pub const MAX_TYPE_PARTS: usize = 500;
 
 /// Returns the error for a type that exceeds `MAX_TYPE_PARTS`.
-pub(crate) fn too_large(at: Spot) -> Diagnostic {
+pub(crate) fn too_large(at: SourcePos) -> Diagnostic {
     Diagnostic::reading(at, format!("this type has more than {MAX_TYPE_PARTS} parts, which is the maximum"))
         .help("use a `Vec` or a struct instead of nested tuples; a type that holds itself needs a struct")
 }
@@ -379,7 +379,7 @@ impl Infer {
     pub(crate) fn check_size(
         &mut self,
         ty: Option<&Ty>,
-        at: impl FnOnce() -> Spot,
+        at: impl FnOnce() -> SourcePos,
     ) -> Result<(), Diagnostic> {
         let is_large = ty.is_some_and(|ty| self.expanded_size(ty) > MAX_TYPE_PARTS);
         if std::mem::take(&mut self.has_overflowed) || is_large { Err(too_large(at())) } else { Ok(()) }

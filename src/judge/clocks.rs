@@ -6,10 +6,10 @@
 mod example;
 mod runs;
 
-use lightcone_interpreter::{Diagnostic, Program, Value, When};
+use lightcone_interpreter::{Diagnostic, Program, Value, DiagnosticKind};
 use lightcone_words::{fill, say, translated};
 
-use crate::{Broken, Exercise, Kind, Run, Step};
+use crate::{FailedClaim, Exercise, Kind, Run, Step};
 
 pub(crate) static LAMPORT: Exercise = Exercise {
     id: "lamport",
@@ -165,15 +165,15 @@ struct Event {
 }
 
 /// A violation in a test run: the indices of the two events involved, an explanation, and any run-time error.
-struct Wrong {
+struct Violation {
     pair: (usize, usize),
     why: String,
     fault: Option<Diagnostic>,
 }
 
-impl Wrong {
+impl Violation {
     /// Returns whether the violation is an interpreter error of the kind `when`.
-    fn is(&self, when: When) -> bool {
+    fn is(&self, when: DiagnosticKind) -> bool {
         self.fault.as_ref().is_some_and(|fault| fault.when == when)
     }
 }
@@ -185,7 +185,7 @@ impl World {
     }
 
     /// Performs `act` and checks the resulting timestamp. Returns the violation, if any.
-    fn act<C: Clock>(&mut self, clock: &C, act: Act) -> Result<Option<Wrong>, Diagnostic> {
+    fn act<C: Clock>(&mut self, clock: &C, act: Act) -> Result<Option<Violation>, Diagnostic> {
         let (node, sent) = match act {
             Act::Does(node, times) => {
                 let mut wrong = self.one(clock, Act::Does(node, 1), node, None)?;
@@ -208,7 +208,7 @@ impl World {
 
     /// Repeats the most recent event if it is a local one. Unless the new timestamp causes a violation,
     /// merges the two into one entry.
-    fn again<C: Clock>(&mut self, clock: &C) -> Result<Option<Wrong>, Diagnostic> {
+    fn again<C: Clock>(&mut self, clock: &C) -> Result<Option<Violation>, Diagnostic> {
         let Some(Event { act: Act::Does(node, times), .. }) = self.events.last() else { return Ok(None) };
         let (node, times) = (*node, *times);
         let wrong = self.one(clock, Act::Does(node, 1), node, None)?;
@@ -229,7 +229,7 @@ impl World {
         act: Act,
         node: usize,
         sent: Option<usize>,
-    ) -> Result<Option<Wrong>, Diagnostic> {
+    ) -> Result<Option<Violation>, Diagnostic> {
         let before = self.events.iter().rfind(|event| event.node == node).map_or(0, |event| event.past);
         let past = before | sent.map_or(0, |sent| self.events[sent].past) | 1 << self.events.len();
         let stamp = match sent {
@@ -243,15 +243,15 @@ impl World {
         };
         self.events.push(Event { act, node, stamp, past, printed: clock.program().take_printed() });
         if let Some(fault) = fault {
-            if fault.when == When::Unwritten {
+            if fault.when == DiagnosticKind::Unwritten {
                 return Err(fault);
             }
             let why = say!("judge.clock.stops-at", event = self.name(here), what = fault.what);
-            return Ok(Some(Wrong { pair: (sent.unwrap_or(here), here), why, fault: Some(fault) }));
+            return Ok(Some(Violation { pair: (sent.unwrap_or(here), here), why, fault: Some(fault) }));
         }
         if let Some(what) = clock.malformed(&self.events[here].stamp, self.clocks.len()) {
             let why = say!("judge.clock.malformed", event = self.name(here), what);
-            return Ok(Some(Wrong { pair: (here, here), why, fault: None }));
+            return Ok(Some(Violation { pair: (here, here), why, fault: None }));
         }
         for earlier in (0..here).rev() {
             let is_cause = past >> earlier & 1 == 1;
@@ -263,7 +263,7 @@ impl World {
                 };
                 let why =
                     upper(&fill(words, &[("first", &told(first, earlier)), ("second", &told(second, here))]));
-                return Ok(Some(Wrong { pair: (earlier, here), why, fault: None }));
+                return Ok(Some(Violation { pair: (earlier, here), why, fault: None }));
             }
         }
         Ok(None)
@@ -373,7 +373,7 @@ impl World {
         Run { printed: self.printed.clone(), ..Run::new(nodes, self.events.iter().map(step).collect()) }
     }
 
-    fn broken<C: Clock>(&self, wrong: Wrong, seed: Option<u64>) -> Broken {
+    fn broken<C: Clock>(&self, wrong: Violation, seed: Option<u64>) -> FailedClaim {
         let mut run = self.run();
         run.steps[wrong.pair.0].is_marked = true;
         let last = &mut run.steps[wrong.pair.1];
@@ -381,7 +381,7 @@ impl World {
         if wrong.fault.is_some() && !matches!(last.kind, Kind::Gets(_)) {
             last.kind = Kind::Does(translated!("judge.clock.stops").to_owned());
         }
-        Broken {
+        FailedClaim {
             claim: C::CLAIM.to_owned(),
             why: wrong.why,
             run,

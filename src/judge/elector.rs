@@ -10,11 +10,11 @@ mod runs;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use lightcone_interpreter::{Diagnostic, Program, Value, When};
+use lightcone_interpreter::{Diagnostic, Program, Value, DiagnosticKind};
 use lightcone_words::{say, translated};
 
 use crate::inbox::flatten;
-use crate::{Broken, Exercise, Kind, Run, Step};
+use crate::{FailedClaim, Exercise, Kind, Run, Step};
 
 pub(crate) static ELECTOR: Exercise = Exercise {
     id: "elector",
@@ -92,7 +92,7 @@ struct World<'p> {
     printed: Vec<String>,
 }
 
-struct Wrong {
+struct Violation {
     claim: &'static str,
     why: String,
     fault: Option<Diagnostic>,
@@ -148,7 +148,7 @@ impl<'p> World<'p> {
         self.steps.push(Step::new(node, kind, stamp));
     }
 
-    fn act(&mut self, act: Act) -> Result<Option<Wrong>, Diagnostic> {
+    fn act(&mut self, act: Act) -> Result<Option<Violation>, Diagnostic> {
         self.acts.push(act);
         let program = self.program;
         let net = Value::clone(&self.net);
@@ -184,24 +184,24 @@ impl<'p> World<'p> {
         }
         match done {
             Ok(_) => self.read(node, &net),
-            Err(fault) if fault.when == When::Unwritten => Err(fault),
+            Err(fault) if fault.when == DiagnosticKind::Unwritten => Err(fault),
             // With such high terms, even a correct program may exceed the interpreter's limits.
             Err(fault) if self.is_far && fault.when.is_limit() => Err(fault),
-            Err(fault) if self.acts.len() > LONG && matches!(fault.when, When::Spent | When::Full) => {
+            Err(fault) if self.acts.len() > LONG && matches!(fault.when, DiagnosticKind::Spent | DiagnosticKind::Full) => {
                 Err(fault)
             }
             Err(fault) => {
                 translated!("judge.stops").clone_into(&mut self.steps[here].stamp);
                 self.steps[here].is_marked = true;
                 let why = say!("judge.elector.stops", node = name(node), what = fault.what);
-                Ok(Some(Wrong { claim: SOMEBODY, why, fault: Some(fault) }))
+                Ok(Some(Violation { claim: SOMEBODY, why, fault: Some(fault) }))
             }
         }
     }
 
     /// Records the messages and leadership claims that `node` wrote to `net`, and returns the first violation
     /// among them.
-    fn read(&mut self, node: usize, net: &Value) -> Result<Option<Wrong>, Diagnostic> {
+    fn read(&mut self, node: usize, net: &Value) -> Result<Option<Violation>, Diagnostic> {
         let list = |place: usize| net.parts().get(place).map_or(&[][..], Value::parts);
         let mut before: Option<(&Value, usize)> = None;
         for sent in list(self.fields.0) {
@@ -215,7 +215,7 @@ impl<'p> World<'p> {
                     name = name(self.nodes.len() - 1),
                     last = self.nodes.len() - 1
                 );
-                return Ok(Some(Wrong { claim: SOMEBODY, why, fault: None }));
+                return Ok(Some(Violation { claim: SOMEBODY, why, fault: None }));
             }
             // Identical messages to several nodes are drawn as one event.
             let step = match before {
@@ -241,7 +241,7 @@ impl<'p> World<'p> {
                     first = name(other),
                     second = name(to)
                 );
-                return Ok(Some(Wrong { claim: ONCE, why, fault: None }));
+                return Ok(Some(Violation { claim: ONCE, why, fault: None }));
             }
             before = Some((message, step));
             // Requests and replies are numbered separately, so that a reply keeps its number when shrinking
@@ -277,7 +277,7 @@ impl<'p> World<'p> {
                     )
                 };
                 self.steps[here].is_marked = true;
-                return Ok(Some(Wrong { claim: VOTED, why, fault: None }));
+                return Ok(Some(Violation { claim: VOTED, why, fault: None }));
             }
             match self.leaders.get(term) {
                 Some((other, step)) if *other != node => {
@@ -290,7 +290,7 @@ impl<'p> World<'p> {
                     );
                     self.steps[*step].is_marked = true;
                     self.steps[here].is_marked = true;
-                    return Ok(Some(Wrong { claim: ONE, why, fault: None }));
+                    return Ok(Some(Violation { claim: ONE, why, fault: None }));
                 }
                 Some(_) => {}
                 None => drop(self.leaders.insert(*term, (node, here))),
@@ -388,8 +388,8 @@ impl<'p> World<'p> {
         Run { printed: self.printed, ..Run::new((0..self.nodes.len()).map(name).collect(), steps) }
     }
 
-    fn broken(self, wrong: Wrong, seed: Option<u64>) -> Broken {
-        Broken {
+    fn broken(self, wrong: Violation, seed: Option<u64>) -> FailedClaim {
+        FailedClaim {
             claim: wrong.claim.to_owned(),
             why: wrong.why,
             run: self.run(),

@@ -8,10 +8,10 @@
 mod example;
 mod runs;
 
-use lightcone_interpreter::{Diagnostic, Program, Value, When};
+use lightcone_interpreter::{Diagnostic, Program, Value, DiagnosticKind};
 use lightcone_words::{say, translated};
 
-use crate::{Broken, Exercise, Kind, Run, Step};
+use crate::{FailedClaim, Exercise, Kind, Run, Step};
 
 pub(crate) static CAUSAL: Exercise = Exercise {
     id: "causal",
@@ -91,7 +91,7 @@ struct World<'p> {
     printed: Vec<String>,
 }
 
-struct Wrong {
+struct Violation {
     claim: &'static str,
     why: String,
     fault: Option<Diagnostic>,
@@ -156,7 +156,7 @@ impl<'p> World<'p> {
         say!("judge.causal.note-of", node = self.name(self.notes[note].author), nth = self.notes[note].nth)
     }
 
-    fn act(&mut self, act: Act) -> Result<Option<Wrong>, Diagnostic> {
+    fn act(&mut self, act: Act) -> Result<Option<Violation>, Diagnostic> {
         self.acts.push(act);
         match act {
             Act::Writes(id, author) => {
@@ -191,7 +191,7 @@ impl<'p> World<'p> {
 
     /// After a delivery, applies the learner's rule to the node's buffered messages until no more can be
     /// delivered.
-    fn ask_again(&mut self, node: usize) -> Result<Option<Wrong>, Diagnostic> {
+    fn ask_again(&mut self, node: usize) -> Result<Option<Violation>, Diagnostic> {
         let mut place = 0;
         while place < self.nodes[node].held.len() {
             let note = self.nodes[node].held.remove(place);
@@ -219,7 +219,7 @@ impl<'p> World<'p> {
 
     /// Calls the learner's rule for a message and applies its decision. Returns whether the message was
     /// delivered, and any violation.
-    fn ask(&mut self, node: usize, note: usize, step: usize) -> Result<(bool, Option<Wrong>), Diagnostic> {
+    fn ask(&mut self, node: usize, note: usize, step: usize) -> Result<(bool, Option<Violation>), Diagnostic> {
         let Note { author, seen, past, .. } = self.notes[note].clone();
         let counted = self.nodes[node].inbox.parts().get(self.field).cloned();
         let mut args = [Value::Int(author as i128), seen];
@@ -228,7 +228,7 @@ impl<'p> World<'p> {
         let rule = match rule {
             Ok(Value::Variant(tag, _)) => self.rules.iter().position(|it| *it == tag),
             Ok(_) => None,
-            Err(fault) if fault.when == When::Unwritten => return Err(fault),
+            Err(fault) if fault.when == DiagnosticKind::Unwritten => return Err(fault),
             Err(fault) if fault.when.is_limit() && self.before > LONG => return Err(fault),
             Err(fault) => {
                 let why = say!(
@@ -239,13 +239,13 @@ impl<'p> World<'p> {
                 );
                 translated!("judge.stops").clone_into(&mut self.steps[step].stamp);
                 let marks = vec![self.notes[note].step, step];
-                return Ok((false, Some(Wrong { claim: ALL, why, fault: Some(fault), marks })));
+                return Ok((false, Some(Violation { claim: ALL, why, fault: Some(fault), marks })));
             }
         };
         if self.nodes[node].inbox.parts().get(self.field) != counted.as_ref() {
             let why = say!("judge.causal.changes", note = self.told(note), node = self.name(node));
             let marks = vec![self.notes[note].step, step];
-            return Ok((false, Some(Wrong { claim: ALL, why, fault: None, marks })));
+            return Ok((false, Some(Violation { claim: ALL, why, fault: None, marks })));
         }
         let (stamp, is_new) = match rule {
             Some(0) => (translated!("judge.causal.delivered"), true),
@@ -262,7 +262,7 @@ impl<'p> World<'p> {
         let delivered = self.nodes[node].delivered;
         let wrong = if delivered >> note & 1 == 1 {
             let why = say!("judge.causal.twice", node = self.name(node), note = self.told(note));
-            Some(Wrong { claim: ONCE, why, fault: None, marks: vec![self.notes[note].step, step] })
+            Some(Violation { claim: ONCE, why, fault: None, marks: vec![self.notes[note].step, step] })
         } else {
             let missing = (0..self.notes.len()).find(|it| past & !delivered & 1 << it != 0);
             missing.map(|missing| {
@@ -280,7 +280,7 @@ impl<'p> World<'p> {
                     author = self.name(author),
                     who
                 );
-                Wrong { claim: ORDER, why, fault: None, marks: vec![self.notes[missing].step, step] }
+                Violation { claim: ORDER, why, fault: None, marks: vec![self.notes[missing].step, step] }
             })
         };
         self.nodes[node].delivered |= 1 << note;
@@ -346,7 +346,7 @@ impl<'p> World<'p> {
     }
 
     /// Performs `acts` and checks the final state. Returns that state or the first violation.
-    fn all(mut self, acts: &[Act]) -> Result<Result<Self, Broken>, Diagnostic> {
+    fn all(mut self, acts: &[Act]) -> Result<Result<Self, FailedClaim>, Diagnostic> {
         for act in acts {
             if let Some(wrong) = self.act(*act)? {
                 return Ok(Err(self.broken(wrong, None)));
@@ -371,7 +371,7 @@ impl<'p> World<'p> {
 
     /// Checks that every message has been delivered and none is still buffered. Call it once all messages
     /// have arrived.
-    fn end(&self) -> Option<Wrong> {
+    fn end(&self) -> Option<Violation> {
         for (node, state) in self.nodes.iter().enumerate() {
             let arrival = |note: usize| {
                 self.steps
@@ -387,17 +387,17 @@ impl<'p> World<'p> {
                     translated!("judge.causal.has-discarded")
                 };
                 let why = say!("judge.causal.never", node = self.name(node), note = self.told(note), how);
-                return Some(Wrong { claim: ALL, why, fault: None, marks: mark(note) });
+                return Some(Violation { claim: ALL, why, fault: None, marks: mark(note) });
             }
             if let Some(note) = state.held.first() {
                 let why = say!("judge.causal.still-holds", node = self.name(node), note = self.told(*note));
-                return Some(Wrong { claim: ALL, why, fault: None, marks: mark(*note) });
+                return Some(Violation { claim: ALL, why, fault: None, marks: mark(*note) });
             }
         }
         None
     }
 
-    fn broken(mut self, wrong: Wrong, seed: Option<u64>) -> Broken {
+    fn broken(mut self, wrong: Violation, seed: Option<u64>) -> FailedClaim {
         for mark in wrong.marks {
             self.steps[mark].is_marked = true;
         }
@@ -412,7 +412,7 @@ impl<'p> World<'p> {
                 }
             }
         }
-        Broken {
+        FailedClaim {
             claim: wrong.claim.to_owned(),
             why: wrong.why,
             run: self.run(),

@@ -9,12 +9,12 @@ mod example;
 
 use std::ops::Range;
 
-use lightcone_interpreter::{Diagnostic, Program, Value, When};
+use lightcone_interpreter::{Diagnostic, Program, Value, DiagnosticKind};
 use lightcone_words::{say, translated};
 
 use crate::chance::Chance;
 use crate::shrink::{Played, smaller, smallest};
-use crate::{Broken, Exercise, FULL, Found, Kind, Run, STEPS, Step};
+use crate::{FailedClaim, Exercise, FULL, JudgeOutcome, Kind, Run, STEPS, Step};
 
 pub(crate) static LEASE: Exercise = Exercise {
     id: "lease",
@@ -55,34 +55,34 @@ const LEASES: [u64; 4] = [1_000, 600, 40_000, 20_000_000];
 /// Names of the clients that take turns holding the lock. The storage node is drawn after them.
 const CLIENTS: [&str; 3] = ["alice", "bob", "carol"];
 
-fn judge(program: &Program, seeds: Range<u64>) -> Result<Found, Diagnostic> {
+fn judge(program: &Program, seeds: Range<u64>) -> Result<JudgeOutcome, Diagnostic> {
     let mut unwritten = None;
     // Test each implemented function even if the other is still missing.
-    let mut ask = |judged: Result<Option<Broken>, Diagnostic>| match judged {
-        Err(fault) if fault.when == When::Unwritten => {
+    let mut ask = |judged: Result<Option<FailedClaim>, Diagnostic>| match judged {
+        Err(fault) if fault.when == DiagnosticKind::Unwritten => {
             unwritten.get_or_insert(fault);
             Ok(None)
         }
         judged => judged,
     };
     if let Some(broken) = ask(small_writes(program))? {
-        return Ok(Found::Broken(broken));
+        return Ok(JudgeOutcome::Broken(broken));
     }
     if let Some(broken) = ask(small_leases(program))? {
-        return Ok(Found::Broken(broken));
+        return Ok(JudgeOutcome::Broken(broken));
     }
     if let Some(fault) = unwritten {
         return Err(fault);
     }
     Ok(match smallest(program, seeds, |seed| Ok(draw(program, seed)?.map(|broken| (broken, ()))))? {
-        Ok((broken, ())) => Found::Broken(broken),
-        Err(runs) => Found::Kept(runs, CLIENTS.len() + 1),
+        Ok((broken, ())) => JudgeOutcome::Broken(broken),
+        Err(runs) => JudgeOutcome::Kept(runs, CLIENTS.len() + 1),
     })
 }
 
 /// Tests the storage with every sequence of up to four writes using three tokens, then with late writes after
 /// large tokens, and with long sequences.
-fn small_writes(program: &Program) -> Result<Option<Broken>, Diagnostic> {
+fn small_writes(program: &Program) -> Result<Option<FailedClaim>, Diagnostic> {
     for length in 1..=4_u32 {
         for number in 0..3_u64.pow(length) {
             let tokens: Vec<u64> = (0..length).rev().map(|place| 1 + number / 3_u64.pow(place) % 3).collect();
@@ -136,7 +136,7 @@ fn long_writes() -> impl Iterator<Item = Vec<u64>> {
 }
 
 /// Sends writes with the given `tokens` to the learner's storage, in order, and returns the first violation.
-fn write(program: &Program, tokens: &[u64], seed: Option<u64>) -> Result<Played<u64, Broken>, Diagnostic> {
+fn write(program: &Program, tokens: &[u64], seed: Option<u64>) -> Result<Played<u64, FailedClaim>, Diagnostic> {
     let mut storage = program.make_default("Storage")?;
     let printed = program.take_printed();
     let mut answers = Vec::new();
@@ -145,10 +145,10 @@ fn write(program: &Program, tokens: &[u64], seed: Option<u64>) -> Result<Played<
         let (answer, fault) =
             match program.call("Storage::accepts", Some(&mut storage), &mut [Value::Int((*token).into())]) {
                 Ok(answer) => (answer == Value::Bool(true), None),
-                Err(fault) if fault.when == When::Unwritten => return Err(fault),
+                Err(fault) if fault.when == DiagnosticKind::Unwritten => return Err(fault),
                 // A solution with one list entry per token may be correct but exceed the interpreter's
                 // limits.
-                Err(fault) if matches!(fault.when, When::Spent | When::Full) && *token > HIGHEST => {
+                Err(fault) if matches!(fault.when, DiagnosticKind::Spent | DiagnosticKind::Full) && *token > HIGHEST => {
                     return Ok(None);
                 }
                 Err(fault) => (false, Some(fault)),
@@ -161,7 +161,7 @@ fn write(program: &Program, tokens: &[u64], seed: Option<u64>) -> Result<Played<
             None => continue,
         };
         let run = Run { printed, ..writes(&tokens[..=place], &answers) };
-        let broken = Broken { claim: claim.to_owned(), why, run, seed, fault: fault.map(crate::mistake) };
+        let broken = FailedClaim { claim: claim.to_owned(), why, run, seed, fault: fault.map(crate::mistake) };
         return Ok(Some((tokens[..=place].to_vec(), broken)));
     }
     Ok(None)
@@ -236,7 +236,7 @@ fn without_idle(mut run: Run) -> Run {
 /// A test case for a client's lease check: the times of the request, the grant and the check, the lease
 /// duration, and the number of earlier checks.
 #[derive(Clone, Copy)]
-struct Look {
+struct LeaseCheck {
     asked: u64,
     granted: u64,
     lease: u64,
@@ -245,7 +245,7 @@ struct Look {
 }
 
 /// Tests the client's `may_write` at all boundary times of a lease.
-fn small_leases(program: &Program) -> Result<Option<Broken>, Diagnostic> {
+fn small_leases(program: &Program) -> Result<Option<FailedClaim>, Diagnostic> {
     for lease in LEASES {
         // The clock may overflow a narrow integer type in the middle of a lease.
         for asked in [5_000, 0].into_iter().chain(FULL.map(|full| full - lease.min(FULL[0]) / 2)) {
@@ -257,7 +257,7 @@ fn small_leases(program: &Program) -> Result<Option<Broken>, Diagnostic> {
                 let looks = [way, lease / 2 - 1, lease / 2, lease - 1].into_iter().chain(late);
                 for used in looks {
                     let look =
-                        Look { asked, granted: asked + way, lease, now: asked + used.max(way), before: 0 };
+                        LeaseCheck { asked, granted: asked + way, lease, now: asked + used.max(way), before: 0 };
                     if let Err(broken) = look.ask(program, &mut look.client(program)?, None)? {
                         return Ok(Some(broken));
                     }
@@ -265,10 +265,10 @@ fn small_leases(program: &Program) -> Result<Option<Broken>, Diagnostic> {
             }
         }
         // A client that has written may write again.
-        let mut look = Look { asked: 5_000, granted: 5_020, lease, now: 5_020, before: 0 };
+        let mut look = LeaseCheck { asked: 5_000, granted: 5_020, lease, now: 5_020, before: 0 };
         let mut client = look.client(program)?;
         for before in 0..LOOKS {
-            look = Look { now: 5_020 + before * (lease / 2 - 20) / LOOKS, before, ..look };
+            look = LeaseCheck { now: 5_020 + before * (lease / 2 - 20) / LOOKS, before, ..look };
             if let Err(broken) = look.ask(program, &mut client, None)? {
                 return Ok(Some(broken));
             }
@@ -276,7 +276,7 @@ fn small_leases(program: &Program) -> Result<Option<Broken>, Diagnostic> {
     }
     // Pause the client for so long that the elapsed time overflows a narrow integer type.
     for pause in FULL {
-        let look = Look { asked: 5_000, granted: 5_020, lease: LEASES[0], now: 5_020 + pause, before: 0 };
+        let look = LeaseCheck { asked: 5_000, granted: 5_020, lease: LEASES[0], now: 5_020 + pause, before: 0 };
         if let Err(broken) = look.ask(program, &mut look.client(program)?, None)? {
             return Ok(Some(broken));
         }
@@ -284,7 +284,7 @@ fn small_leases(program: &Program) -> Result<Option<Broken>, Diagnostic> {
     Ok(None)
 }
 
-impl Look {
+impl LeaseCheck {
     /// Creates the learner's `Client` in the state just after the lock was granted.
     fn client(self, program: &Program) -> Result<Value, Diagnostic> {
         let mut client = program.make_default("Client")?;
@@ -305,7 +305,7 @@ impl Look {
         program: &Program,
         client: &mut Value,
         seed: Option<u64>,
-    ) -> Result<Result<bool, Broken>, Diagnostic> {
+    ) -> Result<Result<bool, FailedClaim>, Diagnostic> {
         let used = self.now - self.asked;
         // This output comes from the client's previous check or from its construction.
         let earlier = program.take_printed();
@@ -313,12 +313,12 @@ impl Look {
             match program.call("Client::may_write", Some(client), &mut [Value::Int(self.now.into())]) {
                 // A loop over every millisecond may be correct but exceed the step limit.
                 Err(fault)
-                    if fault.when == When::Spent && self.lease.max(self.asked).max(used) > LEASES[2] / 2 =>
+                    if fault.when == DiagnosticKind::Spent && self.lease.max(self.asked).max(used) > LEASES[2] / 2 =>
                 {
                     return Ok(Ok(false));
                 }
                 Ok(answer) => (answer == Value::Bool(true), None),
-                Err(fault) if fault.when == When::Unwritten => return Err(fault),
+                Err(fault) if fault.when == DiagnosticKind::Unwritten => return Err(fault),
                 Err(fault) => (false, Some(fault)),
             };
         let (lease, now) = (self.lease, self.now);
@@ -340,7 +340,7 @@ impl Look {
             (None, false) => translated!("judge.lease.may-not"),
         };
         let run = self.run(says, earlier, program.take_printed());
-        Ok(Err(Broken { claim: claim.to_owned(), why, run, seed, fault: fault.map(crate::mistake) }))
+        Ok(Err(FailedClaim { claim: claim.to_owned(), why, run, seed, fault: fault.map(crate::mistake) }))
     }
 
     /// Builds a displayable run that ends with this lease check, labelled `says`. `earlier` is the output of
@@ -371,7 +371,7 @@ impl Look {
 /// Executes a random run in which clients take turns holding the lock. Each checks its lease at random times
 /// and writes if allowed. Some pause before writing, so their writes arrive while another client holds the
 /// lock.
-fn draw(program: &Program, seed: u64) -> Result<Option<Broken>, Diagnostic> {
+fn draw(program: &Program, seed: u64) -> Result<Option<FailedClaim>, Diagnostic> {
     let mut chance = Chance::new(seed);
     let lease = 100 + chance.below(2_000) as u64;
     let mut mail: Vec<(u64, u64)> = Vec::new();
@@ -385,7 +385,7 @@ fn draw(program: &Program, seed: u64) -> Result<Option<Broken>, Diagnostic> {
         looks.sort_unstable();
         let mut client = None;
         for (before, look) in (0..).zip(looks) {
-            let look_at = Look { asked: clock, granted, lease, now: look, before };
+            let look_at = LeaseCheck { asked: clock, granted, lease, now: look, before };
             let client = match &mut client {
                 Some(client) => client,
                 none => none.insert(look_at.client(program)?),

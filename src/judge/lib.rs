@@ -28,13 +28,13 @@ mod tests;
 
 use std::ops::Range;
 
-use lightcone_interpreter::{Diagnostic, Outcome, Program, Tested, When};
+use lightcone_interpreter::{Diagnostic, Outcome, Program, Tested, DiagnosticKind};
 #[doc(hidden)]
 pub use lightcone_interpreter::{MAX_BYTES, MAX_TYPE_PARTS};
 use lightcone_words::{say, translate, translated};
 
 pub use lightcone_exercises::{
-    Answer, Ask, Broken, Kind, Line, Mistake, Partition, Report, Run, Step, TITLES, Task, Test, Verdict,
+    Answer, Ask, FailedClaim, Kind, Line, SourceError, Partition, Report, Run, Step, TITLES, Task, Test, Verdict,
 };
 
 /// This package's catalogue of translatable strings, used by `say!`.
@@ -65,21 +65,21 @@ pub struct Exercise {
     demands: &'static str,
     /// Names of the fields that the judge sets and that the learner's code must not assign to.
     kept: &'static [&'static str],
-    judge: fn(&Program, Range<u64>) -> Result<Found, Diagnostic>,
+    judge: fn(&Program, Range<u64>) -> Result<JudgeOutcome, Diagnostic>,
     /// Executes the example run, stopping early at a function that is not yet implemented.
     example: fn(&Program) -> Result<Example, Diagnostic>,
 }
 
 /// The result of an exercise's example run: the run itself, or the claim that it violates.
-pub(crate) type Example = Result<Run, Box<Broken>>;
+pub(crate) type Example = Result<Run, Box<FailedClaim>>;
 
 /// Node names for the example runs of the clock and delivery exercises. A partition separates the first two
 /// from the last two.
 pub(crate) const SATELLITES: [&str; 4] = ["Vega", "Lyra", "Orion", "Draco"];
 
 /// The outcome of testing a solution that compiles: a counterexample or a pass.
-pub(crate) enum Found {
-    Broken(Broken),
+pub(crate) enum JudgeOutcome {
+    Broken(FailedClaim),
     /// No violation was found. Holds the number of random runs and the largest number of nodes tested.
     Kept(u64, usize),
 }
@@ -147,21 +147,21 @@ impl Exercise {
             Err(fault) => return (self.refused(fault), None),
         };
         let judged = (self.judge)(&program, seeds).and_then(|found| match found {
-            Found::Broken(broken) => Ok((Verdict::Broken(Box::new(broken)), None)),
-            Found::Kept(runs, nodes) => Ok(match (self.example)(&program)? {
+            JudgeOutcome::Broken(broken) => Ok((Verdict::Broken(Box::new(broken)), None)),
+            JudgeOutcome::Kept(runs, nodes) => Ok(match (self.example)(&program)? {
                 Ok(run) => (Verdict::Kept { runs, nodes }, Some(run)),
                 Err(broken) => (Verdict::Broken(broken), None),
             }),
         });
         judged.unwrap_or_else(|fault| match fault.when {
-            When::Reading => (self.refused(fault), None),
-            When::Unwritten => {
+            DiagnosticKind::Reading => (self.refused(fault), None),
+            DiagnosticKind::Unwritten => {
                 let run = (self.example)(&program).ok().and_then(Result::ok);
                 (Verdict::Unwritten(mistake(fault)), run.filter(Run::has_printed))
             }
             // A node failed during initialisation.
-            When::Running | When::Spent | When::Deep | When::Full => {
-                let broken = Broken {
+            DiagnosticKind::Running | DiagnosticKind::Spent | DiagnosticKind::Deep | DiagnosticKind::Full => {
+                let broken = FailedClaim {
                     claim: translated!("judge.begins").to_owned(),
                     why: say!("judge.stops-at-once", what = fault.what),
                     run: Run { printed: program.take_printed(), ..Run::default() },
@@ -203,8 +203,8 @@ pub fn answer(ask: &Ask) -> Answer {
 }
 
 /// Converts an interpreter diagnostic to its serialisable form.
-fn mistake(fault: Diagnostic) -> Mistake {
-    Mistake { line: fault.at.line, column: fault.at.column, what: fault.what, help: fault.help }
+fn mistake(fault: Diagnostic) -> SourceError {
+    SourceError { line: fault.at.line, column: fault.at.column, what: fault.what, help: fault.help }
 }
 
 /// Converts the result of a learner's test to its serialisable form.

@@ -16,9 +16,9 @@ mod runner;
 mod show;
 mod traitor;
 
-use lightcone_exercises::Mistake;
+use lightcone_exercises::SourceError;
 use lightcone_exercises::sandbox::{Bytes, Call, Entry, Failure, NodeView, Outcome, Reply, Request};
-use lightcone_interpreter::{Diagnostic, Shape, Spot, Value, When};
+use lightcone_interpreter::{Diagnostic, Shape, SourcePos, Value, DiagnosticKind};
 
 use cache::read;
 use codec::{decode, encode};
@@ -43,7 +43,7 @@ const DISK: u8 = 0;
 ///
 /// # Errors
 /// Returns the first compile error.
-pub fn check(text: &str) -> Result<(), Mistake> {
+pub fn check(text: &str) -> Result<(), SourceError> {
     read(text).map(|protocol| _ = protocol.tests(text)).map_err(crate::mistake)
 }
 
@@ -63,8 +63,8 @@ pub fn answer(text: &str, request: &[u8]) -> Vec<u8> {
     Request::from_bytes(request).map_or(Reply::Nothing, |request| reply(text, &request)).to_bytes()
 }
 
-fn mistake(fault: &Diagnostic) -> Mistake {
-    Mistake {
+fn mistake(fault: &Diagnostic) -> SourceError {
+    SourceError {
         line: fault.at.line,
         column: fault.at.column,
         what: harmless(&fault.what, MAX_SENTENCE),
@@ -73,7 +73,7 @@ fn mistake(fault: &Diagnostic) -> Mistake {
 }
 
 fn failure(fault: &Diagnostic) -> Failure {
-    Failure { mistake: mistake(fault), is_panic: matches!(fault.when, When::Running | When::Unwritten) }
+    Failure { mistake: mistake(fault), is_panic: matches!(fault.when, DiagnosticKind::Running | DiagnosticKind::Unwritten) }
 }
 
 impl Protocol {
@@ -194,6 +194,6 @@ impl Protocol {
     }
 }
 
-fn exceeded(at: Spot, what: String, help: &str) -> Diagnostic {
-    Diagnostic { at, when: When::Full, what, help: help.to_owned() }
+fn exceeded(at: SourcePos, what: String, help: &str) -> Diagnostic {
+    Diagnostic { at, when: DiagnosticKind::Full, what, help: help.to_owned() }
 }

@@ -2,9 +2,9 @@
 
 use std::ops::Range;
 
-use lightcone_interpreter::{Diagnostic, Program, When};
+use lightcone_interpreter::{Diagnostic, Program, DiagnosticKind};
 
-use crate::{Broken, STEPS};
+use crate::{FailedClaim, STEPS};
 
 /// Number of further seeds tried after the first failure, in search of a smaller counterexample.
 const FURTHER: usize = 60;
@@ -48,7 +48,7 @@ pub(crate) fn smaller<A: Clone, B>(
 
 /// The result of random testing: `Ok` with the smallest counterexample and its extra data, or `Err` with the
 /// number of runs that passed.
-pub(crate) type Drawn<T> = Result<(Broken, T), u64>;
+pub(crate) type RandomTestResult<T> = Result<(FailedClaim, T), u64>;
 
 /// Tries `seeds` until a few after the first failure, and returns the smallest counterexample.
 ///
@@ -57,10 +57,10 @@ pub(crate) type Drawn<T> = Result<(Broken, T), u64>;
 pub(crate) fn smallest<T>(
     program: &Program,
     seeds: Range<u64>,
-    mut draw: impl FnMut(u64) -> Result<Option<(Broken, T)>, Diagnostic>,
-) -> Result<Drawn<T>, Diagnostic> {
-    let size = |it: &Broken| (it.run.steps.len(), it.run.nodes.len());
-    let mut found: Option<(Broken, T)> = None;
+    mut draw: impl FnMut(u64) -> Result<Option<(FailedClaim, T)>, Diagnostic>,
+) -> Result<RandomTestResult<T>, Diagnostic> {
+    let size = |it: &FailedClaim| (it.run.steps.len(), it.run.nodes.len());
+    let mut found: Option<(FailedClaim, T)> = None;
     let mut more = usize::MAX;
     let mut kept = 0;
     let most = program.spent() + STEPS;
@@ -78,7 +78,7 @@ pub(crate) fn smallest<T>(
             }
             Ok(None) => kept += 1,
             // The program may be correct, but it exceeds the interpreter's call depth.
-            Err(fault) if fault.when == When::Deep => {}
+            Err(fault) if fault.when == DiagnosticKind::Deep => {}
             Err(fault) => return Err(fault),
         }
     }

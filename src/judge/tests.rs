@@ -12,7 +12,7 @@ use crate::{ALL, Exercise, SEEDS, Verdict};
 const GAP: &str = concat!("to", "do!()");
 
 /// A sample solution from `exercises/`, with its title.
-struct Written {
+struct SampleSolution {
     title: String,
     text: String,
 }
@@ -21,7 +21,7 @@ struct Written {
 ///
 /// A solution without a `struct` consists of snippets separated by `--`, which fill the starter code's
 /// placeholders in order.
-fn written(exercise: &Exercise, file: &str) -> Vec<Written> {
+fn written(exercise: &Exercise, file: &str) -> Vec<SampleSolution> {
     // This path must work from this package and from `tests/units`.
     let path = format!("{}/../../src/judge/exercises/{}/{file}.txt", env!("CARGO_MANIFEST_DIR"), exercise.id);
     let all = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
@@ -33,7 +33,7 @@ fn written(exercise: &Exercise, file: &str) -> Vec<Written> {
             let gaps = text.split("\n--\n");
             gaps.fold(exercise.given.to_owned(), |given, gap| given.replacen(GAP, gap.trim_end(), 1))
         };
-        Written { title: title.to_owned(), text }
+        SampleSolution { title: title.to_owned(), text }
     });
     parts.collect()
 }
@@ -154,10 +154,10 @@ fn sixteen_bit_overflow_is_detected_in_few_steps() {
 fn correct_solutions_pass() {
     let mut failed = Vec::new();
     for exercise in ALL {
-        let reference = Written { title: "solution".to_owned(), text: exercise.solution.to_owned() };
+        let reference = SampleSolution { title: "solution".to_owned(), text: exercise.solution.to_owned() };
         let all = written(exercise, "right");
         assert!(all.len() >= 10, "{}: only {} right solutions", exercise.id, all.len());
-        for Written { title, text } in [reference].into_iter().chain(all) {
+        for SampleSolution { title, text } in [reference].into_iter().chain(all) {
             let crate::Report { verdict, example, .. } = exercise.report(&text, SEEDS);
             if !matches!(verdict, Verdict::Kept { .. }) || example.is_none() {
                 failed.push(format!("{}, {title}: {verdict:#?}", exercise.id));
@@ -173,7 +173,7 @@ fn wrong_solutions_get_minimal_counterexamples() {
     for exercise in ALL {
         let all = written(exercise, "wrong");
         assert!(all.len() >= 20, "{}: only {} mistakes", exercise.id, all.len());
-        for Written { title, text } in all {
+        for SampleSolution { title, text } in all {
             let (events, _) = title.split_once(' ').expect("a mistake begins with the length of its run");
             match exercise.judge(&text, SEEDS) {
                 Verdict::Broken(broken) => {

@@ -8,7 +8,7 @@ use flate2::write::{DeflateEncoder, GzEncoder};
 use rawzip::time::UtcDateTime;
 use rawzip::{CompressionMethod, ZipArchiveWriter};
 
-use crate::Done;
+use crate::PackResult;
 use crate::files::Files;
 
 /// A fixed modification time (2000-01-01, in Unix time) for files that are not served over HTTP. Unpacking
@@ -23,7 +23,7 @@ const REGULAR: u32 = 0o100_000;
 /// # Errors
 /// Fails if that variable is not a valid timestamp.
 #[cfg(not(target_arch = "wasm32"))]
-pub fn now() -> Done<u32> {
+pub fn now() -> PackResult<u32> {
     match std::env::var("SOURCE_DATE_EPOCH").ok().filter(|text| !text.is_empty()) {
         Some(text) => text
             .parse()
@@ -40,11 +40,11 @@ pub fn now() -> Done<u32> {
 ///
 /// # Errors
 /// Fails if a file name cannot be stored in the zip format.
-pub fn zip(files: &Files, programs: &[&str]) -> Done<Vec<u8>> {
+pub fn zip(files: &Files, programs: &[&str]) -> PackResult<Vec<u8>> {
     dated_zip(files, programs, MODIFIED)
 }
 
-pub(crate) fn dated_zip(files: &Files, programs: &[&str], modified: u32) -> Done<Vec<u8>> {
+pub(crate) fn dated_zip(files: &Files, programs: &[&str], modified: u32) -> PackResult<Vec<u8>> {
     let write = || -> Result<Vec<u8>, Box<dyn Error>> {
         let mut zip = ZipArchiveWriter::new(Vec::new());
         for (name, content) in &files.0 {

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use sha2::{Digest as _, Sha256};
 
-use crate::Done;
+use crate::PackResult;
 
 /// File contents by path, relative to the page's folder.
 #[derive(Clone, Debug, Default)]
@@ -29,7 +29,7 @@ impl Files {
     ///
     /// # Errors
     /// Fails if the file is missing or is not UTF-8.
-    pub fn text(&self, name: &str) -> Done<String> {
+    pub fn text(&self, name: &str) -> PackResult<String> {
         let content = self.0.get(name).ok_or_else(|| format!("the page has no {name}"))?;
         String::from_utf8(content.clone()).map_err(|why| format!("{name} is not UTF-8: {why}"))
     }
@@ -44,7 +44,7 @@ impl Files {
     ///
     /// # Errors
     /// When a file cannot be read.
-    pub fn read(folder: &Path) -> Done<Self> {
+    pub fn read(folder: &Path) -> PackResult<Self> {
         let mut files = Self::default();
         let mut left = vec![folder.to_owned()];
         while let Some(path) = left.pop() {
@@ -64,7 +64,7 @@ impl Files {
     ///
     /// # Errors
     /// When a file cannot be written.
-    pub fn write(&self, folder: &Path) -> Done {
+    pub fn write(&self, folder: &Path) -> PackResult {
         for (name, content) in &self.0 {
             let path = folder.join(name);
             let written =

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use crate::Done;
+use crate::PackResult;
 use crate::files::Files;
 
 /// Name of the packaging manifest in a built site.
@@ -52,7 +52,7 @@ impl Kit {
     ///
     /// # Errors
     /// Fails if the file is missing or malformed.
-    pub fn read(site: &Files) -> Done<Self> {
+    pub fn read(site: &Files) -> PackResult<Self> {
         let json = site.0.get(FILE).and_then(|bytes| serde_json::from_slice(bytes).ok());
         json.as_ref().and_then(Self::of).ok_or_else(|| {
             format!("the site has no readable {FILE}; use a site of this version, such as an unpacked lightcone-site.zip")

@@ -24,7 +24,7 @@ use kit::Kit;
 use previews::BaseUrl;
 
 /// A result whose error is a sentence that tells the user what went wrong and how to fix it.
-type Done<T = ()> = Result<T, String>;
+type PackResult<T = ()> = Result<T, String>;
 
 const INDEX: &str = "index.html";
 const LIST: &str = "course.txt";
@@ -70,7 +70,7 @@ pub fn pack(
     format: Format,
     modified: u32,
     base: Option<&BaseUrl>,
-) -> Done<Vec<u8>> {
+) -> PackResult<Vec<u8>> {
     let mut kit = Kit::read(&site)?;
     // Keep precompressed copies only of code. If a teacher edits a text, a server would still send its stale
     // copy.
@@ -105,7 +105,7 @@ pub fn pack(
 }
 
 /// Installs `course` in the site. Built-in lessons are kept, because lessons link to each other.
-fn add(site: &mut Files, kit: &mut Kit, course: &Course) -> Done {
+fn add(site: &mut Files, kit: &mut Kit, course: &Course) -> PackResult {
     // Remove translations of `course.txt`, which would override the new one.
     kit.files.retain(|name| !name.ends_with(&format!("/{LIST}")));
     site.0.retain(|name, _| kit.files.iter().any(|kept| kept == original(name).unwrap_or(name)));

@@ -8,7 +8,7 @@ use std::str::FromStr;
 
 use crate::files::{Files, short_hash};
 use crate::html::escape;
-use crate::{Done, INDEX, LESSONS};
+use crate::{PackResult, INDEX, LESSONS};
 
 /// The folder of static lesson pages. It contains `ID/index.html` and `ID/picture.png` for each lesson, the
 /// lesson index `index.html`, and the front page's `picture.png`.
@@ -35,7 +35,7 @@ pub struct BaseUrl(String);
 impl FromStr for BaseUrl {
     type Err = String;
 
-    fn from_str(text: &str) -> Done<Self> {
+    fn from_str(text: &str) -> PackResult<Self> {
         let refused = |why: &str| {
             Err(format!("{why}; write the address of the site's folder, such as https://example.org/course/"))
         };
@@ -70,7 +70,7 @@ impl FromStr for BaseUrl {
 ///
 /// # Errors
 /// Fails if a page is not UTF-8 or has no head.
-pub fn update(site: &mut Files, base: Option<&BaseUrl>) -> Done {
+pub fn update(site: &mut Files, base: Option<&BaseUrl>) -> PackResult {
     let ids = keep_current_pages(site);
     let has_list = keep_current_list(site, &ids);
     let mut folders = vec![String::new()];

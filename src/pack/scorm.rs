@@ -2,7 +2,7 @@
 
 use crate::files::Files;
 use crate::kit::Kit;
-use crate::{Done, html};
+use crate::{PackResult, html};
 
 const MANIFEST: &str = "imsmanifest.xml";
 const LAUNCH: &str = "scorm.html";
@@ -11,7 +11,7 @@ const LAUNCH: &str = "scorm.html";
 const LIST: &str = "<!-- files -->";
 
 /// Adds the SCORM launch page and manifest to `site`.
-pub(crate) fn package(mut site: Files, kit: &Kit, title: Option<&str>) -> Done<Files> {
+pub(crate) fn package(mut site: Files, kit: &Kit, title: Option<&str>) -> PackResult<Files> {
     for (name, text) in &kit.scorm {
         let title = title.filter(|_| [MANIFEST, LAUNCH].contains(&name.as_str()));
         site.put(name, title.map_or_else(|| text.clone(), |title| html::with_title(text, title)));

@@ -12,7 +12,7 @@ use serde_json::json;
 
 use crate::files::Files;
 use crate::kit::Kit;
-use crate::{Done, INDEX, archive, html};
+use crate::{PackResult, INDEX, archive, html};
 
 /// The fixed part of the Content Security Policy, without script and style hashes. It allows no external
 /// resources.
@@ -24,7 +24,7 @@ const POLICY: &str =
 const REPLACED: [&str; 2] = ["<link ", "<meta http-equiv=\"Content-Security-Policy\""];
 
 /// Builds the single HTML file. `site` must not contain precompressed copies.
-pub(crate) fn html(site: &Files, kit: &Kit) -> Done<String> {
+pub(crate) fn html(site: &Files, kit: &Kit) -> PackResult<String> {
     let bundles = kit.single.as_ref().ok_or(
         "this site was built without Node, so it cannot make a single HTML file, only a SCORM package or a zip; \
          build it again where Node is installed",
@@ -57,7 +57,7 @@ struct Inline {
 }
 
 impl Inline {
-    fn into_page(self, page: &str) -> Done<String> {
+    fn into_page(self, page: &str) -> PackResult<String> {
         // Browsers normalise line endings to `\n` before hashing inline content.
         let [mut page, style] = [page, &self.style].map(|text| text.replace("\r\n", "\n"));
         let is_replaced = |tag: &str| REPLACED.iter().any(|start| tag.starts_with(start));

@@ -42,7 +42,7 @@ fn course(id: &str) -> Course {
     }
 }
 
-fn unzip(zip: Done<Vec<u8>>) -> Files {
+fn unzip(zip: PackResult<Vec<u8>>) -> Files {
     let archive = rawzip::ZipArchive::from_slice(zip.unwrap()).unwrap();
     let (mut entries, mut files) = (archive.entries(), Files::default());
     while let Some(entry) = entries.next_entry().unwrap() {

@@ -54,7 +54,7 @@ pub struct Author {
     /// The replica through which this station reads and writes.
     replica: NodeId,
     /// The station's persistent state, which is also stored on disk.
-    known: Known,
+    known: DurableState,
     /// The write number of the pending correction, or `None` if none is pending.
     trims: Option<u32>,
     /// The write that the station chooses when it reads several concurrent ones, if any.
@@ -73,7 +73,7 @@ pub struct Author {
 
 /// The part of a station's state that must survive a crash.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-struct Known {
+struct DurableState {
     clock: Hybrid,
     seen: Seen,
     /// The roll angle that the replica last reported, in thousandths of a degree.
@@ -85,7 +85,7 @@ struct Known {
 impl Author {
     /// Creates a station that writes through `replica` and has read nothing yet.
     pub fn new(versions: Versions, replica: NodeId) -> Self {
-        let known = Known { clock: Hybrid::default(), seen: Seen::default(), roll: 0, newest: 0 };
+        let known = DurableState { clock: Hybrid::default(), seen: Seen::default(), roll: 0, newest: 0 };
         Self {
             versions,
             replica,

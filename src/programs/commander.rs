@@ -89,7 +89,7 @@ pub struct Commander {
     /// The form of the commands: conditional, absolute or incremental.
     form: Form,
     /// The unacknowledged commands, by key.
-    open: BTreeMap<u32, Open>,
+    open: BTreeMap<u32, PendingCommand>,
     /// The number of acknowledged commands.
     done: u32,
     /// The number of commands abandoned after their last attempt.
@@ -109,7 +109,7 @@ pub struct Commander {
 
 /// The retry state of an unacknowledged command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-struct Open {
+struct PendingCommand {
     attempts: u32,
     /// `true` while waiting for a reply, and `false` during the pause before a retry.
     waits: bool,
@@ -153,7 +153,7 @@ impl Commander {
 
     fn attempt(&mut self, key: u32, cx: &mut Context<'_>) {
         let Some(open) = self.open.get_mut(&key) else { return };
-        *open = Open { attempts: open.attempts + 1, waits: true };
+        *open = PendingCommand { attempts: open.attempts + 1, waits: true };
         self.attempts = open.attempts;
         cx.again(open.attempts > 1).send_nth(
             self.satellite,
@@ -240,8 +240,8 @@ impl Actor for Commander {
         // A timer that expired while the process was paused may fire after the event that would have
         // cancelled it.
         match self.open.get(&timer.nth) {
-            Some(Open { waits: true, .. }) if timer.name == "timeout" => self.pause(timer.nth, cx),
-            Some(Open { waits: false, .. }) if timer.name == "retry" => self.attempt(timer.nth, cx),
+            Some(PendingCommand { waits: true, .. }) if timer.name == "timeout" => self.pause(timer.nth, cx),
+            Some(PendingCommand { waits: false, .. }) if timer.name == "retry" => self.attempt(timer.nth, cx),
             Some(_) | None => {}
         }
     }
@@ -249,7 +249,7 @@ impl Actor for Commander {
     fn order(&mut self, order: &Order, cx: &mut Context<'_>) {
         let Ok(key) = u32::try_from(order.number) else { return };
         if order.what == BURN {
-            self.open.insert(key, Open { attempts: 0, waits: false });
+            self.open.insert(key, PendingCommand { attempts: 0, waits: false });
             self.attempt(key, cx);
         }
     }

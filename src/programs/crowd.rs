@@ -107,7 +107,7 @@ pub struct Crowd {
     requests: u32,
     /// The front end's limit on concurrent requests, or `None` if it has not set one.
     room: Option<u32>,
-    open: Vec<Open>,
+    open: Vec<PendingRequest>,
     served: u32,
     gave_up: u32,
     is_closed: bool,
@@ -115,7 +115,7 @@ pub struct Crowd {
 
 /// A request that has not been answered yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-struct Open {
+struct PendingRequest {
     request: u32,
     /// The number of attempts so far, which is 0 while the request is queued at the client.
     attempts: u32,
@@ -214,7 +214,7 @@ impl Actor for Crowd {
                 return;
             }
             self.requests += 1;
-            self.open.push(Open { request: self.requests, attempts: 0 });
+            self.open.push(PendingRequest { request: self.requests, attempts: 0 });
             // The timeout starts now, even if the request is queued rather than sent.
             cx.set_timer(TimerId::new(TIMEOUT, self.requests), self.habits.patience);
             self.wait(cx);

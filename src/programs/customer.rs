@@ -64,7 +64,7 @@ pub struct Customer {
     next: VecDeque<(char, Op)>,
     /// The number of operations remaining in the current transaction.
     together: u64,
-    open: Option<Open>,
+    open: Option<PendingOperation>,
     /// The sequence number of the next operation.
     nth: u32,
     /// The values written and read so far, in the order in which the replies arrived.
@@ -79,7 +79,7 @@ pub struct Customer {
 
 /// An operation that is waiting for its reply.
 #[derive(Clone, Debug, Serialize)]
-struct Open {
+struct PendingOperation {
     nth: u32,
     key: char,
     op: Op,
@@ -134,7 +134,7 @@ impl Customer {
         }
         let nth = self.nth;
         self.nth = nth.wrapping_add(1);
-        self.open = Some(Open { nth, key, op, call });
+        self.open = Some(PendingOperation { nth, key, op, call });
         self.members.rotate_left(1);
         let member = self.members.last().copied().expect("a store has members");
         op.send(member, key, cx.me(), nth, cx);
@@ -166,7 +166,7 @@ impl Actor for Customer {
 
     fn message(&mut self, _: NodeId, message: Message, cx: &mut Context<'_>) {
         let Message::Done { nth, value, .. } = message else { return };
-        let Some(Open { key, op, call, .. }) = self.open.take_if(|open| open.nth == nth) else { return };
+        let Some(PendingOperation { key, op, call, .. }) = self.open.take_if(|open| open.nth == nth) else { return };
         cx.cancel_timer(PATIENCE);
         match op {
             Op::Write(value) => {

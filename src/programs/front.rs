@@ -38,7 +38,7 @@ use crate::backend::{Task, WORK};
 use crate::crowd::{ANSWER, BUSY, ROOM, Talk};
 pub use hedge::HEDGE;
 pub use remedy::Remedy;
-use remedy::{Guards, Sign};
+use remedy::{Guards, Transition};
 
 /// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
@@ -85,8 +85,8 @@ pub struct Front {
     tickets: u32,
     /// The index of the next backend in round-robin order.
     turn: usize,
-    waiting: VecDeque<Asked>,
-    under_way: Vec<UnderWay>,
+    waiting: VecDeque<ClientRequest>,
+    under_way: Vec<InFlight>,
     /// The limit on concurrent requests that was last sent to the clients.
     room: u32,
     /// The maximum number of requests in flight to any one backend.
@@ -96,16 +96,16 @@ pub struct Front {
 
 /// A request received from a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-struct Asked {
+struct ClientRequest {
     by: NodeId,
     request: u32,
 }
 
 /// A request that is in flight to a backend.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-struct UnderWay {
+struct InFlight {
     ticket: u32,
-    asked: Asked,
+    asked: ClientRequest,
     /// The index of the backend that is processing the request.
     backend: usize,
     /// The index of the second backend, if the request was hedged.
@@ -132,7 +132,7 @@ impl Front {
         self.under_way.iter().filter(|it| it.backend == backend).count()
     }
 
-    fn came(&mut self, asked: Asked, is_critical: bool, cx: &mut Context<'_>) {
+    fn came(&mut self, asked: ClientRequest, is_critical: bool, cx: &mut Context<'_>) {
         let waiting = self.waiting.len();
         if self.guards.admits(cx.monotonic(), waiting, is_critical) {
             self.waiting.push_back(asked);
@@ -150,7 +150,7 @@ impl Front {
             self.waiting.pop_front();
             self.tickets += 1;
             let ticket = self.tickets;
-            self.under_way.push(UnderWay { ticket, asked, backend, second: None });
+            self.under_way.push(InFlight { ticket, asked, backend, second: None });
             cx.send_nth(self.plan.backends[backend], WORK, ticket, &Task::Work { ticket });
             cx.set_timer(TimerId::new(PATIENCE, ticket), self.plan.patience);
             if let Some(after) = self.guards.hedges_after() {
@@ -185,7 +185,7 @@ impl Front {
     }
 
     /// Removes and returns the in-flight request with the ID `ticket`, and cancels its timers.
-    fn leave(&mut self, ticket: u32, cx: &mut Context<'_>) -> Option<UnderWay> {
+    fn leave(&mut self, ticket: u32, cx: &mut Context<'_>) -> Option<InFlight> {
         let place = self.under_way.iter().position(|it| it.ticket == ticket)?;
         cx.cancel_timer(TimerId::new(PATIENCE, ticket));
         cx.cancel_timer(TimerId::new(HEDGE, ticket));
@@ -204,8 +204,8 @@ impl Front {
     fn learn(&mut self, backend: usize, is_good: bool, cx: &mut Context<'_>) {
         let nth = backend as u32 + 1;
         match self.guards.learn(backend, is_good, cx.monotonic()) {
-            Some(Sign::Opens) => cx.local_nth(OPENS, nth),
-            Some(Sign::Closes) => cx.local_nth(CLOSES, nth),
+            Some(Transition::Opens) => cx.local_nth(OPENS, nth),
+            Some(Transition::Closes) => cx.local_nth(CLOSES, nth),
             None => {}
         }
     }
@@ -217,7 +217,7 @@ impl Program for Front {
         match (backend, incoming) {
             (None, _) => {
                 let Some(Talk::Ask { request, is_critical }) = incoming.read() else { return };
-                self.came(Asked { by: from, request }, is_critical, cx);
+                self.came(ClientRequest { by: from, request }, is_critical, cx);
             }
             (Some(backend), _) => {
                 let Some(Task::Done { ticket }) = incoming.read() else { return };

@@ -226,7 +226,7 @@ pub struct Server {
     /// The number of heartbeats since the last quorum check, if check-quorum is enabled.
     ticks: u64,
     /// The reads that are waiting for a heartbeat round to confirm leadership.
-    reads: Vec<requests::Read>,
+    reads: Vec<requests::PendingRead>,
     /// The writes issued directly at this server that are still pending in the operation history. Each has
     /// its log index, term and call handle.
     #[serde(skip)]

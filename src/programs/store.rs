@@ -270,7 +270,7 @@ pub struct Pace {
 /// A requested operation with the node to reply to: either the client or a replica that forwarded the
 /// request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-struct Asked {
+struct ClientRequest {
     from: NodeId,
     client: NodeId,
     nth: u32,
@@ -294,9 +294,9 @@ pub struct Member {
     /// When this replica started or last heard from a leader. `None` unless pre-vote or leases are enabled.
     heard: Option<MonotonicReading>,
     /// The requests that are queued until a leader is known.
-    waiting: Vec<Asked>,
+    waiting: Vec<ClientRequest>,
     /// The unanswered requests that were forwarded to a leader.
-    passed: Vec<Asked>,
+    passed: Vec<ClientRequest>,
     tasks: Vec<quorum::Task>,
     #[serde(skip)]
     names_records: bool,
@@ -398,7 +398,7 @@ impl Member {
         Ok(())
     }
 
-    fn serve(&mut self, asked: Asked, cx: &mut Context<'_>) {
+    fn serve(&mut self, asked: ClientRequest, cx: &mut Context<'_>) {
         let is_for_leader = match asked.op {
             Op::Write(_) => self.rules.leads != Leads::Nobody,
             Op::Read => !matches!(self.rules.reads, Reads::Newest { .. }),
@@ -406,12 +406,12 @@ impl Member {
         if is_for_leader { self.serve_by_leader(asked, cx) } else { self.look(asked, cx) }
     }
 
-    fn answer(&self, asked: Asked, value: u32, cx: &mut Context<'_>) {
+    fn answer(&self, asked: ClientRequest, value: u32, cx: &mut Context<'_>) {
         if asked.from == cx.me() {
             return cx.decide_nth(ORDER, value);
         }
         let words = if asked.op == Op::Read { "is" } else { "done" };
-        let Asked { from, client, nth, key, .. } = asked;
+        let ClientRequest { from, client, nth, key, .. } = asked;
         cx.reply().send_nth(
             from,
             self.on(words, key),
@@ -456,7 +456,7 @@ impl Actor for Member {
     fn message(&mut self, from: NodeId, message: Message, cx: &mut Context<'_>) {
         match message {
             Message::Do { client, nth, op, about } => {
-                self.serve(Asked { from, client, nth, op, key: about.key }, cx);
+                self.serve(ClientRequest { from, client, nth, op, key: about.key }, cx);
             }
             Message::Done { client, nth, value, about } => {
                 self.take_in(about, cx);

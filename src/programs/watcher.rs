@@ -103,7 +103,7 @@ struct Peer {
     detector: Detector,
     is_suspected: bool,
     /// The probes that have neither been answered nor timed out, oldest first.
-    open: Vec<Open>,
+    open: Vec<PendingProbe>,
     /// The most recent rounds in which this peer was probed more than once.
     repeated: VecDeque<u32>,
     /// When the last heartbeat arrived, or `None` before the first.
@@ -114,7 +114,7 @@ struct Peer {
 
 /// A probe that is waiting for its reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-struct Open {
+struct PendingProbe {
     probe: Probe,
     /// The deadline for the reply.
     due: MonotonicReading,
@@ -151,7 +151,7 @@ impl Watcher {
         }
         // After a process pause, several probes may be overdue.
         while let Some(first) = peer.open.iter().position(|open| open.due <= now) {
-            let Open { probe, .. } = peer.open.remove(first);
+            let PendingProbe { probe, .. } = peer.open.remove(first);
             let is_news = !peer.is_suspected || probe.attempt > 0;
             peer.detector.timed_out();
             peer.suspect(words[0], cx);
@@ -204,7 +204,7 @@ impl Peer {
     fn ask(&mut self, by: By, probe: Probe, cx: &mut Context<'_>) {
         let patience = self.detector.patience();
         let due = MonotonicReading(probe.sent.0.saturating_add(patience.0));
-        self.open.push(Open { probe, due });
+        self.open.push(PendingProbe { probe, due });
         cx.again(probe.attempt > 0);
         match by {
             By::Work => cx.send_nth(self.node, WORK, probe.round, &Word::Work(probe)),

@@ -14,7 +14,7 @@ use std::cell::OnceCell;
 use lightcone_app::practice::Address;
 use lightcone_app::shell::{Screen, Section};
 
-use self::draw::Drawing;
+use self::draw::DrawScreen;
 use self::play::Play;
 use crate::kit::el::{El, el, follow};
 use crate::kit::memo::Memo;
@@ -38,7 +38,7 @@ split! { play:
 
 split! { draw:
     fn drawing(host: Host) -> Fill {
-        let drawing = Drawing::new(host);
+        let drawing = DrawScreen::new(host);
         Box::new(move |frame| frame.child(draw::view(drawing)))
     }
 }

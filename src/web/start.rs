@@ -8,9 +8,9 @@ use wasm_bindgen_futures::spawn_local;
 use crate::kit::el::{self, El, el};
 use crate::kit::frame;
 use crate::kit::prelude::*;
-use crate::kit::split::{Later, SplitPoint, split};
+use crate::kit::split::{BoxedFuture, SplitPoint, split};
 use crate::screens;
-use crate::session::root::{self, Moment};
+use crate::session::root::{self, StartTiming};
 use crate::session::views::SessionViews;
 use crate::shell::host::{Host, split_point};
 use crate::shell::start::{self, Visit};
@@ -20,7 +20,7 @@ use crate::shell::{drops, host_page, navigation, share, theme};
 type Attach = Box<dyn FnOnce(Host)>;
 
 split! { session:
-    fn restore(visit: Visit, moment: Moment) -> Later<Attach> {
+    fn restore(visit: Visit, moment: StartTiming) -> BoxedFuture<Attach> {
         Box::pin(async move {
             let restored = root::restore(visit, moment).await;
             Box::new(|host: Host| host.set_views(Rc::new(SessionViews::new(root::open(host, restored))))) as Attach
@@ -39,7 +39,7 @@ pub async fn mount() {
         Some(screen) => start::run(|owner| without_session(screen, visit, owner)),
         None => {
             SplitPoint::Session.load().await;
-            let attach = restore(visit, Moment::First).await;
+            let attach = restore(visit, StartTiming::First).await;
             start::run(|_| {
                 let host = Host::new(Screen::Course);
                 attach(host);
@@ -53,7 +53,7 @@ fn without_session(screen: Screen, visit: Visit, owner: Owner) {
     let host = Host::new(screen);
     let over = build(host);
     host.start_session_by(Box::pin(async move {
-        let attach = restore(visit, Moment::Later).await;
+        let attach = restore(visit, StartTiming::Later).await;
         owner.with(|| {
             attach(host);
             mount_session(host, over);

@@ -253,7 +253,7 @@ struct Ink<'d> {
 }
 
 /// The state of a layout check: a drawing's shapes grouped by kind, and the flaws found so far.
-struct Reading<'d> {
+struct LayoutChecker<'d> {
     drawing: &'d Drawing,
     inks: Vec<Ink<'d>>,
     lines: Vec<(usize, &'d Figure, Segment)>,
@@ -270,7 +270,7 @@ pub fn flaws(drawing: &Drawing) -> Vec<Found> {
 
 fn read(drawing: &Drawing, has_owners: bool) -> Vec<Found> {
     let (inks, lines, arrows, found) = Default::default();
-    let mut reading = Reading { drawing, inks, lines, arrows, has_owners, found };
+    let mut reading = LayoutChecker { drawing, inks, lines, arrows, has_owners, found };
     let shapes = figures(drawing).flat_map(|figure| figure.shapes.iter().map(move |shape| (figure, shape)));
     for (order, (figure, shape)) in shapes.enumerate() {
         reading.inks.extend(ink(shape).map(|area| Ink { order, figure, shape: &shape.0, area }));
@@ -300,7 +300,7 @@ fn read(drawing: &Drawing, has_owners: bool) -> Vec<Found> {
     reading.found
 }
 
-impl Reading<'_> {
+impl LayoutChecker<'_> {
     fn is_inside(&self, area: Rect) -> bool {
         area.x.min(area.y) >= 0.0
             && area.right() <= self.drawing.width

@@ -104,9 +104,9 @@ pub static SLOW: FaultEntry = entry("slow", |_| Box::new(Slow));
 
 /// A fault that disconnects the link from node 0 to node 1, and later reconnects it with a longer delay.
 #[derive(Clone, Debug)]
-struct Pass;
+struct LinkOutage;
 
-impl Fault for Pass {
+impl Fault for LinkOutage {
     fn retune(&mut self, _: &[i64], _: &World<'_>, _: &mut WorldActs) {}
 
     fn stage(&self) -> Stage {
@@ -126,4 +126,4 @@ impl Fault for Pass {
     }
 }
 
-pub static PASS: FaultEntry = entry("pass", |_| Box::new(Pass));
+pub static PASS: FaultEntry = entry("pass", |_| Box::new(LinkOutage));

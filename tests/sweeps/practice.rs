@@ -7,7 +7,7 @@ mod registers;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lightcone::analysis::practice::{Answer, Kind, Problem, Side, Size, Slip, Task, log_part};
+use lightcone::analysis::practice::{Answer, Kind, Problem, Side, Size, MistakeKind, Task, log_part};
 use oracle::Oracle;
 
 const SEEDS: u64 = 1_000;
@@ -23,7 +23,7 @@ impl Case<'_> {
     /// Asserts that `answer` survives serialisation and is graded as `is_right`. Returns the kind of mistake,
     /// if any.
     #[track_caller]
-    fn expect(&self, answer: &Answer, is_right: bool) -> Option<Slip> {
+    fn expect(&self, answer: &Answer, is_right: bool) -> Option<MistakeKind> {
         let stored = self.problem.read_answer(&answer.to_text());
         assert_eq!(stored.as_ref(), Some(answer), "{}", self.name);
         let mistake = self.problem.mark(answer).err();
@@ -35,7 +35,7 @@ impl Case<'_> {
 
     /// Adds or removes each candidate event in the correct set `right`, and returns the mistake reported for
     /// each resulting answer.
-    fn toggle_each(&self, right: &[usize], candidates: &[usize]) -> Vec<Slip> {
+    fn toggle_each(&self, right: &[usize], candidates: &[usize]) -> Vec<MistakeKind> {
         self.expect(&Answer::Events(right.iter().rev().copied().collect()), true);
         let toggled =
             |&toggled: &usize| self.oracle.events(|event| right.contains(&event) != (event == toggled));
@@ -57,7 +57,7 @@ fn each(kind: Kind, mut hold: impl FnMut(&Case)) {
         );
         let case = Case { name, seed: seed as usize, problem, oracle: Oracle::of(run) };
         case.expect(&problem.key(), true);
-        assert_eq!(case.expect(&problem.blank(), false), Some(Slip::Unfinished), "{}", case.name);
+        assert_eq!(case.expect(&problem.blank(), false), Some(MistakeKind::Unfinished), "{}", case.name);
         hold(&case);
         distinct.insert(format!("{problem:?}"));
     }
@@ -97,7 +97,7 @@ fn hold_stamps(case: &Case, right: &[Vec<u32>]) {
         assert_eq!((first.events, first.entries), (vec![event], vec![entry]), "{}", case.name);
     }
     let unticked = learner(case, entries, 0, |had, brought, _| had.max(brought));
-    assert_eq!(case.expect(&unticked, false), Some(Slip::NoTick), "{}", case.name);
+    assert_eq!(case.expect(&unticked, false), Some(MistakeKind::NoTick), "{}", case.name);
 }
 
 #[test]
@@ -107,14 +107,14 @@ fn lamport_timestamp_grading_matches_the_oracle() {
         for answer in [learner(case, 1, 1, |had, _, _| had), learner(case, 1, 1, |_, brought, _| brought)] {
             // Both mistakes give the same timestamp when the clocks differ by one.
             assert!(
-                matches!(case.expect(&answer, false), Some(Slip::NoMaximum | Slip::NoTick)),
+                matches!(case.expect(&answer, false), Some(MistakeKind::NoMaximum | MistakeKind::NoTick)),
                 "{}",
                 case.name
             );
         }
         assert_eq!(
             case.expect(&learner(case, 1, 1, |had, brought, _| had + brought), false),
-            Some(Slip::Sum),
+            Some(MistakeKind::Sum),
             "{}",
             case.name
         );
@@ -126,10 +126,10 @@ fn vector_timestamp_grading_matches_the_oracle() {
     each(Kind::Vector, |case| {
         hold_stamps(case, &case.oracle.vectors());
         let slip = |merge| case.expect(&learner(case, case.problem.run.lanes.len(), 1, merge), false);
-        assert_eq!(slip(|had, _, _| had), Some(Slip::NoMaximum), "{}", case.name);
+        assert_eq!(slip(|had, _, _| had), Some(MistakeKind::NoMaximum), "{}", case.name);
         assert_eq!(
             slip(|had, brought, is_sender| if is_sender { had.max(brought) } else { had }),
-            Some(Slip::SenderOnly),
+            Some(MistakeKind::SenderOnly),
             "{}",
             case.name
         );
@@ -146,7 +146,7 @@ fn happened_before_grading_matches_the_oracle() {
             Side::Concurrent => oracle.concurrent(event, pivot),
         });
         let slips = case.toggle_each(&right, &oracle.events(|event| event != pivot));
-        assert!(slips.contains(&Slip::FurtherLeft) && slips.contains(&Slip::MissedChain), "{name}");
+        assert!(slips.contains(&MistakeKind::FurtherLeft) && slips.contains(&MistakeKind::MissedChain), "{name}");
     });
 }
 
@@ -168,7 +168,7 @@ fn message_reconstruction_grading_matches_the_oracle() {
                 slips.extend(case.expect(&Answer::Arrows(drawn), is_right));
             }
         }
-        assert!(slips.contains(&Slip::Hearsay), "{name}");
+        assert!(slips.contains(&MistakeKind::Hearsay), "{name}");
     });
     assert!(other_right_answers > 100, "{other_right_answers}");
 }
@@ -184,7 +184,7 @@ fn consistent_cut_grading_matches_the_oracle() {
         let misjudged = Answer::Cut { is_consistent: Some(!is_consistent), counts: right.clone() };
         assert_eq!(
             case.expect(&misjudged, false),
-            Some(if is_consistent { Slip::InFlight } else { Slip::Orphan }),
+            Some(if is_consistent { MistakeKind::InFlight } else { MistakeKind::Orphan }),
             "{name}"
         );
         for (lane, &right_count) in right.iter().enumerate() {
@@ -212,7 +212,7 @@ fn snapshot_grading_matches_the_oracle() {
         );
         let ordinary = problem.run.messages.iter().filter(|message| message.label.is_empty());
         let slips = case.toggle_each(&oracle.recorded(), &Vec::from_iter(ordinary.map(|message| message.to)));
-        assert!(slips.contains(&Slip::InState) && slips.contains(&Slip::BehindMarker), "{name}");
+        assert!(slips.contains(&MistakeKind::InState) && slips.contains(&MistakeKind::BehindMarker), "{name}");
     });
 }
 
@@ -260,7 +260,7 @@ fn broadcast_order_grading_matches_the_oracle() {
         assert_eq!(right[2], lanes.iter().all(|lane| *lane == lanes[0]), "{name}");
         if right == [true, true, false] {
             let without_own_copies = Answer::Delivery { holds: [Some(true); 3], pair: Vec::new() };
-            assert_eq!(case.expect(&without_own_copies, false), Some(Slip::OwnCopy), "{name}");
+            assert_eq!(case.expect(&without_own_copies, false), Some(MistakeKind::OwnCopy), "{name}");
         }
     });
     assert!(!seen.contains_key(&[true, false, true]), "FIFO and total order give causal order");
@@ -301,8 +301,8 @@ fn hold_back_queue_grading_matches_the_oracle() {
                 slips.extend(case.expect(&Answer::Waits(waits), is_right));
             }
         }
-        assert!(slips.contains(&Slip::FurtherLeft), "{name}");
-        assert!(case.seed % 3 == 0 || slips.contains(&Slip::StillMissing), "{name}");
+        assert!(slips.contains(&MistakeKind::FurtherLeft), "{name}");
+        assert!(case.seed % 3 == 0 || slips.contains(&MistakeKind::StillMissing), "{name}");
     });
 }
 
@@ -322,7 +322,7 @@ fn consistency_model_grading_matches_the_oracle() {
         let Answer::History { chosen: key, .. } = problem.key() else { panic!("{name}") };
         for holds in (0..8).map(|bits| [1, 2, 4].map(|bit| bits & bit > 0)) {
             let slip = case.expect(&answer(holds, &key), holds == right);
-            let explained = [None, Some(Slip::RealTime), Some(Slip::TwoOrders), Some(Slip::MissedChain)];
+            let explained = [None, Some(MistakeKind::RealTime), Some(MistakeKind::TwoOrders), Some(MistakeKind::MissedChain)];
             assert!(holds != [true; 3] || slip == explained[broken], "{name}: {slip:?}");
         }
         if broken >= 2 {
@@ -344,7 +344,7 @@ fn consistency_model_grading_matches_the_oracle() {
         case.expect(&answer(right, &Vec::from_iter(0..all.len())), false);
         assert_eq!(
             case.expect(&answer(right, &key[..all.len() - 1]), false),
-            Some(Slip::Unfinished),
+            Some(MistakeKind::Unfinished),
             "{name}"
         );
     });
@@ -372,15 +372,15 @@ fn raft_log_grading_matches_the_oracle() {
             slips.extend(case.expect(&flipped, false));
             assert_eq!(problem.mark(&flipped).expect_err(name).events[0], log_part(server, 0), "{name}");
         }
-        assert!(slips.contains(&Slip::LongerLog), "{name}");
+        assert!(slips.contains(&MistakeKind::LongerLog), "{name}");
         for entry in raft::entries(&logs) {
             let slip = case.expect(&answer(can_win, &(&kept ^ &[entry].into())), false);
             let is_figure_8 =
                 !kept.contains(&entry) && logs.iter().filter(|&&log| raft::has(log, entry)).count() >= 3;
-            assert_eq!(slip == Some(Slip::CountedCopies), is_figure_8, "{name}");
+            assert_eq!(slip == Some(MistakeKind::CountedCopies), is_figure_8, "{name}");
             slips.extend(slip);
         }
-        figures_8 += usize::from(slips.contains(&Slip::CountedCopies));
+        figures_8 += usize::from(slips.contains(&MistakeKind::CountedCopies));
     });
     assert!((700..800).contains(&figures_8), "{figures_8}");
 }

@@ -10,7 +10,7 @@ use lightcone::base::{Cause, Chance, Draw, NodeId, Seed};
 use lightcone::explore::solver::{Solver, Verdict};
 use lightcone::scenes::{RunSpec, sandbox};
 use lightcone::sim::Engine;
-use lightcone_course::board::{Board, Budget, Close, Move};
+use lightcone_course::board::{Board, Budget, FailureEnding, Move};
 
 /// The number of states beyond which the enumeration gives up.
 const MAX_STATES: usize = 300;
@@ -123,18 +123,18 @@ fn ends_badly(game: &Board, (node, forbidden): (NodeId, u64)) -> Option<bool> {
 }
 
 #[derive(Debug)]
-enum Opinion {
+enum OracleVerdict {
     /// A check can be made to fail. Holds the minimum number of moves needed.
     Broken(usize),
     BrokenLater,
     Safe,
 }
 
-fn enumerate(start: &Board, program: &Program) -> Option<Opinion> {
+fn enumerate(start: &Board, program: &Program) -> Option<OracleVerdict> {
     let (mut open, mut seen, mut all) = (VecDeque::from([start.clone()]), BTreeSet::new(), Vec::new());
     while let Some(game) = open.pop_front() {
         if game.harm().is_some() {
-            return Some(Opinion::Broken(game.columns().len()));
+            return Some(OracleVerdict::Broken(game.columns().len()));
         }
         for offer in game.offers() {
             let mut next = game.clone();
@@ -154,10 +154,10 @@ fn enumerate(start: &Board, program: &Program) -> Option<Opinion> {
             return None;
         }
     }
-    let mut opinion = Some(Opinion::Safe);
+    let mut opinion = Some(OracleVerdict::Safe);
     for game in all.iter().filter(|_| program.has_at_end()) {
         match ends_badly(game, program.at_end) {
-            Some(true) => return Some(Opinion::BrokenLater),
+            Some(true) => return Some(OracleVerdict::BrokenLater),
             Some(false) => {}
             None => opinion = None,
         }
@@ -199,15 +199,15 @@ fn solver_matches_naive_enumeration_and_its_proofs_survive_random_runs() {
         let verdict = solving.run();
         random_game(&start, Some(&solver), draw);
         let kind = match (enumerate(&start, &program), &verdict) {
-            (Some(Opinion::Broken(fewest)), Verdict::Breakable(way)) if way.len() == fewest => "broken",
-            (Some(Opinion::BrokenLater), Verdict::BreakableLater(run)) => {
-                if run.close != Close::Halt {
+            (Some(OracleVerdict::Broken(fewest)), Verdict::Breakable(way)) if way.len() == fewest => "broken",
+            (Some(OracleVerdict::BrokenLater), Verdict::BreakableLater(run)) => {
+                if run.close != FailureEnding::Halt {
                     "endless"
                 } else {
                     "broken later"
                 }
             }
-            (Some(Opinion::Safe), Verdict::Safe) => {
+            (Some(OracleVerdict::Safe), Verdict::Safe) => {
                 if solving.sentence(&verdict).contains("Endless") {
                     "proved endless"
                 } else {
@@ -215,7 +215,7 @@ fn solver_matches_naive_enumeration_and_its_proofs_survive_random_runs() {
                 }
             }
             // The enumeration only tries the board's own delays.
-            (Some(Opinion::Safe), Verdict::Unproven(why)) if why.contains("other delays") => "other delays",
+            (Some(OracleVerdict::Safe), Verdict::Unproven(why)) if why.contains("other delays") => "other delays",
             (None, _) => "too large",
             (opinion, _) => panic!("{opinion:?} against {verdict:?}, {case}"),
         };

@@ -25,35 +25,35 @@ struct Elections<'o> {
 
 /// A search state, and for each term a bitmask of the members that have led it.
 #[derive(Clone)]
-struct Led(Moment, [u8; 4]);
+struct ElectionState(Moment, [u8; 4]);
 
-impl Led {
+impl ElectionState {
     fn has_two(&self) -> bool {
         self.1.iter().any(|leaders| leaders.count_ones() > 1)
     }
 }
 
 impl Elections<'_> {
-    fn with_leaders(&self, moment: Moment, mut led: [u8; 4]) -> Led {
+    fn with_leaders(&self, moment: Moment, mut led: [u8; 4]) -> ElectionState {
         for node in NodeId::first(self.members) {
             let term = self.orders.node(&moment, node).program::<Member>().and_then(Member::leads);
             if let Some(term) = term {
                 led[term as usize] |= 1 << node.0;
             }
         }
-        Led(moment, led)
+        ElectionState(moment, led)
     }
 }
 
 impl System for Elections<'_> {
-    type State = Led;
+    type State = ElectionState;
     type Choice = Step;
 
-    fn start(&self) -> Led {
+    fn start(&self) -> ElectionState {
         self.with_leaders(self.orders.start(), [0; 4])
     }
 
-    fn choices(&self, state: &Led, choices: &mut Vec<Step>) {
+    fn choices(&self, state: &ElectionState, choices: &mut Vec<Step>) {
         self.orders.choices(&state.0, choices);
         choices.retain(|choice| match choice {
             Step::Timer(node, _) => {
@@ -64,11 +64,11 @@ impl System for Elections<'_> {
         });
     }
 
-    fn next(&self, state: &Led, choice: &Step) -> Led {
+    fn next(&self, state: &ElectionState, choice: &Step) -> ElectionState {
         self.with_leaders(self.orders.next(&state.0, choice), state.1)
     }
 
-    fn digest(&self, state: &Led) -> u64 {
+    fn digest(&self, state: &ElectionState) -> u64 {
         let led = state.1.iter().fold(0_u64, |all, leaders| all << 8 | u64::from(*leaders));
         self.orders.digest(&state.0) ^ led.wrapping_mul(0x9e37_79b9_7f4a_7c15)
     }
@@ -95,7 +95,7 @@ fn elect(members: usize, votes: usize, keeps_votes: bool, terms: u32, crashes: u
     setup.spawn = Arc::new(move |node| Box::new(Member::new(node, &all, rules, pace)));
     let orders = Orders::new(setup, Powers { losses: 0, crashes });
     let mut search =
-        Search::new(Elections { orders: &orders, members, last: 1 + terms }, Led::has_two, 5_000_000);
+        Search::new(Elections { orders: &orders, members, last: 1 + terms }, ElectionState::has_two, 5_000_000);
     let outcome = search.run();
     assert_eq!(orders.doubts(), [""; 0], "nothing is left out");
     match outcome {

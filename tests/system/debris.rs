@@ -4,7 +4,7 @@
 mod flaws;
 mod truth;
 
-use lightcone::app::lab::debris::{self, Caption, Input, Key, Onward};
+use lightcone::app::lab::debris::{self, Caption, Input, Key, CaptionTarget};
 use lightcone::app::lab::undo;
 use lightcone::app::{Link, Model, Msg, restore, save};
 use lightcone::base::{EventId, NodeId};
@@ -13,7 +13,7 @@ use lightcone::diagram::shape::Point;
 use lightcone::diagram::timetable::Layout;
 use lightcone::scenes::debris::SCENE;
 use lightcone::scenes::debris::harness::{Clock, Harness, LAWS};
-use lightcone::scenes::debris::plan::{Added, Partition, Plan, tenths};
+use lightcone::scenes::debris::plan::{AddedMessage, Partition, Plan, tenths};
 use lightcone::scenes::debris::run::{Run, fallacies};
 
 /// The picture size in a 390 × 664 window.
@@ -30,8 +30,8 @@ fn with(faults: &[&str]) -> Model {
     model
 }
 
-fn message(from: u16, to: u16, at: u64) -> Added {
-    Added { at: tenths(at), from: NodeId(from), to: NodeId(to) }
+fn message(from: u16, to: u16, at: u64) -> AddedMessage {
+    AddedMessage { at: tenths(at), from: NodeId(from), to: NodeId(to) }
 }
 
 fn caption(model: &Model) -> Caption {
@@ -77,14 +77,14 @@ fn rescue_windows_span_24_pixels_and_no_message_solves_three_faults() {
         let run = Run::of(with(&[fault]).spec()).expect("a readable run");
         let all = (0..3).flat_map(|from| (1..80).map(move |at| message(from, from + 1, at)));
         let rescues_it =
-            |it: &Added| run.with(&run.plan_with(*it)).is_some_and(|it| it.rescued_from() == Some(fault));
+            |it: &AddedMessage| run.with(&run.plan_with(*it)).is_some_and(|it| it.rescued_from() == Some(fault));
         let own = Vec::from_iter(all.filter(rescues_it));
         let (lane, mut model) = (own[0].from.index(), with(&[fault]));
         let first = layout(&model).point(lane, own[0].at.0 as f64 / 1e9);
         let below = layout(&model).point(lane + 1, 0.0).y;
         for x in [0.0, 8.0, 16.0, 24.0].map(|by| first.x + by) {
             stroke(&mut model, &[Point::new(x, first.y), Point::new(x + 30.0, below)]);
-            assert_eq!(caption(&model).onward, Some(Onward::NextFault), "{fault} at {x}");
+            assert_eq!(caption(&model).onward, Some(CaptionTarget::NextFault), "{fault} at {x}");
             undo::undo(&mut model);
         }
         assert_eq!(debris::ticks(&model), [fault]);
@@ -236,7 +236,7 @@ fn each_violated_clock_property_opens_a_counterexample() {
         }));
         truth::check_geometry(&picture);
     }
-    debris::go_on(&mut model, Onward::OwnRun);
+    debris::go_on(&mut model, CaptionTarget::OwnRun);
     assert_eq!(model.trace().hash(), own);
 }
 
@@ -262,7 +262,7 @@ fn next_button_leads_through_all_tasks_to_the_test_harness() {
         debris::go_on(&mut model, onward);
     }
     assert_eq!((debris::ticks(&model).len(), asked), (8, Clock::ALL.to_vec()));
-    assert_eq!((caption(&model).onward, debris::has_attacker(&model)), (Some(Onward::Harness), false));
+    assert_eq!((caption(&model).onward, debris::has_attacker(&model)), (Some(CaptionTarget::Harness), false));
 }
 
 #[test]

@@ -4,10 +4,10 @@
 use std::sync::Arc;
 
 use lightcone::app::lesson_file;
-use lightcone_app::puzzle::{CureStatus, Game, GameMsg, Group, Mood, Next, Puzzle, Round};
+use lightcone_app::puzzle::{FixStatus, Game, GameMsg, Group, Mood, Next, Puzzle, Round};
 use lightcone_course::board::Move;
 use lightcone_course::lesson::puzzle::PuzzleSpec;
-use lightcone_course::puzzle::{CureVerdict, Referee};
+use lightcone_course::puzzle::{FixVerdict, FixVerifier};
 
 use crate::cli::shell::{json, lightcone, refused};
 use crate::endings::{ending_faults, marks};
@@ -31,15 +31,15 @@ fn press(game: &mut Game) {
     settle(game);
 }
 
-fn in_words(verdict: CureVerdict) -> String {
+fn in_words(verdict: FixVerdict) -> String {
     match verdict {
-        CureVerdict::Holds(_) => "holds".to_owned(),
-        CureVerdict::Broken(attack) => {
+        FixVerdict::Holds(_) => "holds".to_owned(),
+        FixVerdict::Broken(attack) => {
             format!("broken: {} {}", attack.setting, attack.end.harm().expect("a harm").what)
         }
-        CureVerdict::Missed(why) => format!("missed: {why}"),
-        CureVerdict::Undecided(why) => format!("undecided: {why}"),
-        CureVerdict::Refused(it) => format!("refused at {}: {}", it.line, it.what),
+        FixVerdict::Missed(why) => format!("missed: {why}"),
+        FixVerdict::Undecided(why) => format!("undecided: {why}"),
+        FixVerdict::Refused(it) => format!("refused at {}: {}", it.line, it.what),
     }
 }
 
@@ -125,7 +125,7 @@ fn genuine_fixes_pass_and_cheats_are_rejected() {
     for file in std::fs::read_dir("tests/cures").expect("a folder").flatten() {
         let name = file.file_name().to_string_lossy().into_owned();
         let spec = &puzzles.iter().find(|it| name.starts_with(&format!("{}-", it.id))).expect(&name).spec;
-        let verdict = in_words(Referee::new(spec, &text_of(&format!("tests/cures/{name}"))).run());
+        let verdict = in_words(FixVerifier::new(spec, &text_of(&format!("tests/cures/{name}"))).run());
         assert_eq!(
             verdict == "holds",
             name.contains("-honest-") || name.contains("-official"),
@@ -168,7 +168,7 @@ fn fix_may_change_anything_except_header_checks_and_inputs() {
     ];
     for (old, new, wanted) in cases {
         assert!(right.contains(old), "{old}");
-        let verdict = in_words(Referee::new(&spec, &right.replace(old, new)).run());
+        let verdict = in_words(FixVerifier::new(&spec, &right.replace(old, new)).run());
         assert!(verdict.starts_with(wanted), "{new}: {verdict}");
     }
 }
@@ -318,7 +318,7 @@ fn predefined_fixes_are_verified_like_user_written_ones() {
     game.resume(&format!("{WIN}/cure-2")).expect("a cure");
     settle(&mut game);
     assert!(
-        matches!(game.cure_status(1), Some(CureStatus::Refuted(why)) if why.starts_with("With a falling price"))
+        matches!(game.cure_status(1), Some(FixStatus::Refuted(why)) if why.starts_with("With a falling price"))
     );
     assert!(!game.is_cured() && game.shown().view.good.is_none());
 }

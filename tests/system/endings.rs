@@ -4,13 +4,13 @@
 use std::sync::Arc;
 
 use lightcone::app::lesson_file;
-use lightcone::diagram::board::{BoardView, Deed};
+use lightcone::diagram::board::{BoardView, MoveEffect};
 use lightcone::diagram::shape::{Drawing, Figure, Shape};
 use lightcone::diagram::{Theme, svg};
-use lightcone_app::puzzle::{Game, GameMsg, Light};
+use lightcone_app::puzzle::{Game, GameMsg, HighlightReason};
 use lightcone_course::board::{Board, Move};
-use lightcone_course::lesson::puzzle::{Cure, PuzzleSpec};
-use lightcone_course::puzzle::Examined;
+use lightcone_course::lesson::puzzle::{OfferedFix, PuzzleSpec};
+use lightcone_course::puzzle::SearchedProgram;
 
 use crate::players::flaws::{Rules, Survey, through_events, words};
 
@@ -35,7 +35,7 @@ fn puzzles() -> Vec<(String, Arc<PuzzleSpec>)> {
 }
 
 fn attack(spec: &PuzzleSpec, cure: Option<usize>) -> Option<Board> {
-    Examined::of(spec.board(cure)).ok()?.failing_run()
+    SearchedProgram::of(spec.board(cure)).ok()?.failing_run()
 }
 
 fn won(spec: &Arc<PuzzleSpec>) -> Game {
@@ -93,8 +93,8 @@ fn omissions_in(
     let mut kept = view.bands.iter().filter(|band| !band.is_replaced);
     law(kept.all(|band| said("band-text").contains(&band.text)), "a band has no text");
 
-    let sent = |deed: Deed| match deed {
-        Deed::Delivery(sent) | Deed::Loss(sent) | Deed::Copy(sent) => Some(sent),
+    let sent = |deed: MoveEffect| match deed {
+        MoveEffect::Delivery(sent) | MoveEffect::Loss(sent) | MoveEffect::Copy(sent) => Some(sent),
         _ => None,
     };
     let sents =
@@ -115,13 +115,13 @@ pub fn marks(game: &Game) -> Vec<(usize, String)> {
 
 /// Returns the defects in the final picture of a fix. An incorrect fix must highlight the rule at fault, and
 /// a correct fix must show the good outcome.
-pub fn ending_faults(survey: &mut Survey, game: &Game, cure: &Cure, (id, case): (&str, &str)) -> Vec<String> {
+pub fn ending_faults(survey: &mut Survey, game: &Game, cure: &OfferedFix, (id, case): (&str, &str)) -> Vec<String> {
     let (shown, spec) = (game.shown(), game.spec().expect("a puzzle"));
     let mut found = omissions(survey, id, case, &shown.view);
     let mut law = |holds: bool, flaw: &str| found.extend((!holds).then(|| format!("{id}, {case}: {flaw}")));
     law(shown.view.is_over, "the run is not over");
     if cure.is_sound {
-        law(shown.view.good.is_some() && shown.light == Light::Cure, "no good outcome is drawn");
+        law(shown.view.good.is_some() && shown.light == HighlightReason::Cure, "no good outcome is drawn");
         law(spec.picture.is_none() || shown.view.picture == spec.picture, "the good outcome has no picture");
         law(marks(game).is_empty(), "a move is marked red");
         return found;
@@ -130,7 +130,7 @@ pub fn ending_faults(survey: &mut Survey, game: &Game, cure: &Cure, (id, case): 
     let lit = Vec::from_iter(shown.rules.iter().map(|rule| &cure.version.rules[*rule]));
     let is_own =
         matches!(lit[..], [rule] if rule.is_changed && right.iter().all(|it| it.sentence != rule.sentence));
-    law(is_own && shown.light == Light::Guilty, "the guilty rule is not the cure's own");
+    law(is_own && shown.light == HighlightReason::Guilty, "the guilty rule is not the cure's own");
     let blame = cure.version.blame.words.as_str();
     law(marks(game).iter().any(|(_, words)| words.contains(blame)), "the guilty move has no mark");
     let effect = &cure.version.effect.words;

@@ -9,7 +9,7 @@ use lightcone::base::{Cause, Chance, Draw, NodeId, Seed};
 use lightcone::faults;
 use lightcone::scenes::{self, RunSpec, sandbox};
 use lightcone::sim::{EventKind, MessageRef, Settings};
-use lightcone_course::board::{Board, Budget, MAX_MOVES, Move, Verb};
+use lightcone_course::board::{Board, Budget, MAX_MOVES, Move, MoveKind};
 use lightcone_course::puzzle::assertions;
 
 fn scene(id: &str) -> RunSpec {
@@ -92,12 +92,12 @@ fn play_lawfully(board: &mut Board, made: Move, at: &str) {
     let sends = events.iter().filter(|event| trace.kind(**event) == EventKind::Send);
     let sent = sends.filter_map(|event| Some(trace.message_ref(trace.message(*event)?, 0)));
     let gone = Vec::from_iter(before.into_iter().chain(sent).filter(|name| !after.contains(name)));
-    assert_eq!(gone, Vec::from_iter(made.message().filter(|_| made.verb() != Verb::Copy)), "{at}");
+    assert_eq!(gone, Vec::from_iter(made.message().filter(|_| made.verb() != MoveKind::Copy)), "{at}");
 }
 
 /// Picks a random legal move. Faults are chosen only one time in six, so that the game makes progress.
 fn any_move(board: &Board, draw: &mut Draw) -> Option<Move> {
-    let is_fault = |offer: &Move| matches!(offer.verb(), Verb::Lose | Verb::Copy | Verb::Restart);
+    let is_fault = |offer: &Move| matches!(offer.verb(), MoveKind::Lose | MoveKind::Copy | MoveKind::Restart);
     let (faults, others): (Vec<Move>, Vec<Move>) = board.offers().into_iter().partition(is_fault);
     let offers = if draw.below(6) == 0 { faults } else { others };
     offers.get(draw.below(offers.len().max(1) as u64) as usize).copied()
@@ -164,7 +164,7 @@ fn free_play_supports_calm_periods_traitors_and_workloads() {
         check_game(&with_all_faults(released(name)), name, 120);
     }
     let mut board = open(free::address(&calm)).1.board().clone();
-    while let Some(made) = board.offers().into_iter().find(|offer| offer.verb() == Verb::Deliver) {
+    while let Some(made) = board.offers().into_iter().find(|offer| offer.verb() == MoveKind::Deliver) {
         play_lawfully(&mut board, made, "calm");
     }
     assert!(board.is_quiet() && board.harm().is_none(), "`calm` takes no move");
@@ -187,7 +187,7 @@ fn an_early_timer_breaks_the_default_program_and_hints_lead_to_a_failure() {
 #[test]
 fn full_inbox_is_paginated_and_game_length_is_capped() {
     let mut game = open(free::address(&scene("heartbeats"))).1;
-    while let Some(made) = game.board().offers().into_iter().rfind(|offer| offer.verb() == Verb::Ring) {
+    while let Some(made) = game.board().offers().into_iter().rfind(|offer| offer.verb() == MoveKind::Ring) {
         game.update(GameMsg::Play(made));
     }
     assert_eq!(game.board().columns().len(), MAX_MOVES);

@@ -5,9 +5,9 @@ use lightcone::diagram::board::{BoardPicture, BoardView};
 use lightcone::diagram::instruments::Rect;
 use lightcone::diagram::shape::Point;
 use lightcone::scenes::{self, RunSpec, sandbox};
-use lightcone_app::puzzle::{Address, CureStatus, Game, GameMsg, Group, Mood, Phase, Puzzle, Round, Stamps};
+use lightcone_app::puzzle::{Address, FixStatus, Game, GameMsg, Group, Mood, Phase, Puzzle, Round, Stamps};
 use lightcone_app::route::Route;
-use lightcone_course::board::{Board, Budget, Move, Verb};
+use lightcone_course::board::{Board, Budget, Move, MoveKind};
 use lightcone_course::lesson::puzzle::PuzzleSpec;
 use lightcone_course::lesson::syllabus::puzzle_sets;
 
@@ -185,12 +185,12 @@ fn hints_solve_every_puzzle_optimally_and_each_fix_gets_its_verdict() {
             );
             settle(&mut game);
             look(&game);
-            if game.cure_status(nth) == Some(&CureStatus::Open) {
+            if game.cure_status(nth) == Some(&FixStatus::Open) {
                 assert!(game.goal().is_none() || game.round() == Round::Patch, "{id}");
                 assert_eq!(game.reason(nth), None, "{id}: told before the order is found");
                 game.update(GameMsg::Start);
                 assert_eq!(follow_hints(&mut game, &mut look), None, "{id}: a broken cure is no win");
-                assert_eq!(game.cure_status(nth), Some(&CureStatus::OtherOrder), "{id}");
+                assert_eq!(game.cure_status(nth), Some(&FixStatus::OtherOrder), "{id}");
                 assert_eq!(game.goal().unwrap_or_default(), cure.goal, "{id}");
                 let is_same = asserted(&game, game.board().harm().map(|harm| harm.line)) == claim;
                 if !is_same && game.shown().view.harm != view.harm && cure.goal.is_empty() {
@@ -219,12 +219,12 @@ fn crowded_board_stays_legible_and_tap_targets_keep_their_positions() {
     assert_eq!(game.shown().view.waiting.iter().filter(|it| it.lane == 0).count(), 8);
     let mut survey = Survey::new("#step crowd", 5);
     for nth in 0..30 {
-        let verb = [(3, Verb::Copy), (9, Verb::Lose), (20, Verb::Restart)].into_iter().find(|it| it.0 == nth);
-        game.update(GameMsg::Tool(verb.map_or(Verb::Deliver, |it| it.1)));
+        let verb = [(3, MoveKind::Copy), (9, MoveKind::Lose), (20, MoveKind::Restart)].into_iter().find(|it| it.0 == nth);
+        game.update(GameMsg::Tool(verb.map_or(MoveKind::Deliver, |it| it.1)));
         let before = ROOMS.map(|room| seats(&game, room));
         let taps = Vec::from_iter(game.shown().targets.into_iter().filter_map(|target| target.msg));
         game.update(taps[nth * 5 % taps.len()]);
-        assert_eq!(game.board().columns()[nth].made.verb(), verb.map_or(Verb::Deliver, |it| it.1));
+        assert_eq!(game.board().columns()[nth].made.verb(), verb.map_or(MoveKind::Deliver, |it| it.1));
         for (room, before) in ROOMS.into_iter().zip(before) {
             for (key, place) in seats(&game, room) {
                 let is_still = |(old, at): &(String, Point)| (*old == key) == (at.distance(place) < 0.01);
@@ -299,7 +299,7 @@ fn url_restores_the_game_and_invalid_urls_are_explained() {
     let replayed = (game.write(), game.shown().columns, Phase::Replay);
     game.update(GameMsg::Start);
     assert_eq!(game.goal(), Some("Leave the bill unpaid."));
-    assert_eq!(game.budgets(), [(Verb::Lose, 1)], "this cure has no timer");
+    assert_eq!(game.budgets(), [(MoveKind::Lose, 1)], "this cure has no timer");
     game.update(GameMsg::Play(game.board().offers()[0]));
     for (text, columns, phase) in [replayed, (game.write(), game.shown().columns, Phase::Playing)] {
         let route = Route::Step(Address { puzzle: "twice".to_owned(), game: text.clone() });

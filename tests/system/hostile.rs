@@ -3,7 +3,7 @@
 use lightcone::app::Model;
 use lightcone::base::{Duration, NodeId, TrueTime};
 use lightcone::scenes::sandbox;
-use lightcone::sim::{Act, Disruption, MessageRef, Planned};
+use lightcone::sim::{Act, PlannedFaultKind, MessageRef, PlannedFault};
 
 /// The maximum time allowed in a planned fault, in nanoseconds (50 days).
 const MOST: u64 = 50 * 24 * 60 * 60 * 1_000_000_000;
@@ -12,20 +12,20 @@ const MOST: u64 = 50 * 24 * 60 * 60 * 1_000_000_000;
 fn invalid_planned_fault_is_rejected_with_a_reason() {
     let engine = Model::new(&sandbox::SCENE).link().spec.start();
     let check = |from, until, fault| {
-        engine.check(&Act::Plan(Planned { from: TrueTime(from), until: TrueTime(until), fault }))
+        engine.check(&Act::Plan(PlannedFault { from: TrueTime(from), until: TrueTime(until), fault }))
     };
-    let ambush = |after| Disruption::Ambush { after: Duration(after) };
+    let ambush = |after| PlannedFaultKind::Ambush { after: Duration(after) };
     assert_eq!(check(0, MOST, ambush(MOST)), Ok(()));
     for (from, until, after) in [(2, 1, 0), (0, MOST + 1, 0), (u64::MAX, u64::MAX, 0), (0, 1, MOST + 1)] {
         assert!(check(from, until, ambush(after)).is_err_and(|why| why.contains("4320000 s")));
     }
     let (known, node) = (NodeId(0), NodeId(77));
     for fault in [
-        Disruption::Isolate { node, one_way: false },
-        Disruption::Cut { from: known, to: node },
-        Disruption::Crash { node, sends: None, down: None },
-        Disruption::Late { message: MessageRef { from: node, to: known, nth: 0, copy: 0 }, by: Duration(1) },
-        Disruption::Late { message: MessageRef { from: known, to: node, nth: 0, copy: 0 }, by: Duration(1) },
+        PlannedFaultKind::Isolate { node, one_way: false },
+        PlannedFaultKind::Cut { from: known, to: node },
+        PlannedFaultKind::Crash { node, sends: None, down: None },
+        PlannedFaultKind::Late { message: MessageRef { from: node, to: known, nth: 0, copy: 0 }, by: Duration(1) },
+        PlannedFaultKind::Late { message: MessageRef { from: known, to: node, nth: 0, copy: 0 }, by: Duration(1) },
     ] {
         assert!(check(0, 1, fault).is_err_and(|why| why.contains("77")));
     }

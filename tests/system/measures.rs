@@ -255,11 +255,11 @@ fn requests_are_paired_with_the_replies_they_caused() {
 /// A test program for two nodes. Node 0 sends an unnumbered request every 10 ms. Node 1 replies immediately
 /// to every second request, and sends an unrelated message every 7 ms.
 #[derive(Clone, Debug, Serialize)]
-struct Moody {
+struct IntermittentResponder {
     asked: u32,
 }
 
-impl Program for Moody {
+impl Program for IntermittentResponder {
     fn start(&mut self, cx: &mut Context<'_>) {
         let every = if cx.me() == NodeId(0) { 10 } else { 7 };
         cx.set_timer(TimerId::new("tick", 0), Duration::millis(every));
@@ -289,7 +289,7 @@ impl Program for Moody {
 fn unnumbered_request_is_paired_with_the_reply_sent_on_its_arrival() {
     let beacon =
         crate::players::beacon(Topology::mesh(2, Duration::millis(2)), Duration::millis(1), 500, Vec::new());
-    let setup = Setup { spawn: Arc::new(|_| Box::new(Moody { asked: 0 })), ..beacon };
+    let setup = Setup { spawn: Arc::new(|_| Box::new(IntermittentResponder { asked: 0 })), ..beacon };
     let engine = crate::players::run(setup);
     let all = trips(engine.trace());
     let questions: Vec<&Trip> = all.iter().filter(|trip| trip.word == "ask").collect();

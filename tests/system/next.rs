@@ -4,15 +4,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lightcone::app::hand_in::derived;
-use lightcone::app::lab::debris::{self, Onward};
+use lightcone::app::lab::debris::{self, CaptionTarget};
 use lightcone::app::{LessonMsg, Model, Msg};
 use lightcone::base::{EventId, NodeId};
 use lightcone::scenes::debris::SCENE;
-use lightcone::scenes::debris::plan::{Added, tenths};
+use lightcone::scenes::debris::plan::{AddedMessage, tenths};
 use lightcone::scenes::debris::run::{Run, fallacies};
 use lightcone::scenes::lesson::syllabus::{self, ENDING, List, Recap};
 use lightcone_app::next::path::{self, OUTCOMES};
-use lightcone_app::next::{LAST_LESSON, Learner, Thing};
+use lightcone_app::next::{LAST_LESSON, Learner, PathItem};
 use lightcone_app::practice::ways::{self, PUZZLES};
 use lightcone_app::puzzle::{Game, GameMsg, Puzzle};
 use lightcone_app::route::Route;
@@ -43,7 +43,7 @@ impl Profile {
         ask(Learner { stored: &|name| self.stored.get(name).cloned(), listed: &self.listed, own: &|_| None })
     }
 
-    fn next(&self, ended: Option<Thing>) -> Thing {
+    fn next(&self, ended: Option<PathItem>) -> PathItem {
         self.ask(|learner| learner.next(ended))
     }
 
@@ -53,10 +53,10 @@ impl Profile {
 
     /// Completes an item of the learning path: opens its route, and stores the progress that its screen would
     /// save.
-    fn finish(&mut self, thing: Thing) {
+    fn finish(&mut self, thing: PathItem) {
         let route = Route::parse(&self.ask(|learner| learner.route(thing)).to_fragment(), &|_| None);
         let (name, value) = match (thing, route) {
-            (Thing::Dare(dare), Route::Play(_)) => {
+            (PathItem::Dare(dare), Route::Play(_)) => {
                 let met = self.stored.get("dares").cloned().unwrap_or_default();
                 ("dares".to_owned(), format!("{met} {}", dare.id()))
             }
@@ -105,7 +105,7 @@ impl Profile {
         debris::update(&mut model, Msg::Assume("reliable".to_owned(), false));
         for _ in 0..40 {
             match debris::caption(&model).expect("a caption").onward {
-                Some(Onward::Harness) => return debris::ticks(&model).join(" "),
+                Some(CaptionTarget::Harness) => return debris::ticks(&model).join(" "),
                 Some(onward) => debris::go_on(&mut model, onward),
                 None => self.earn_tick(&mut model),
             }
@@ -118,7 +118,7 @@ impl Profile {
         let [fault] = run.faults()[..] else { panic!("one switch is off") };
         self.switched.insert(fault);
         let mut all = (0..3).flat_map(|from| {
-            (1..80).map(move |at| Added { at: tenths(at), from: NodeId(from), to: NodeId(from + 1) })
+            (1..80).map(move |at| AddedMessage { at: tenths(at), from: NodeId(from), to: NodeId(from + 1) })
         });
         match all.find(|it| run.with(&run.plan_with(*it)).is_some_and(|it| it.rescued_from() == Some(fault)))
         {
@@ -138,11 +138,11 @@ impl Profile {
 
     /// Follows the suggested activities from `next` until `end` is suggested, and returns those visited.
     /// Asserts that a returning learner would get the same suggestions, apart from recaps.
-    fn follow(&mut self, mut next: Thing, end: Thing) -> Vec<Thing> {
+    fn follow(&mut self, mut next: PathItem, end: PathItem) -> Vec<PathItem> {
         let mut met = Vec::new();
         while next != end {
-            assert!(!met.contains(&next) && next != Thing::Map, "{next:?} after {met:?}");
-            if !matches!(next, Thing::Recap(_)) {
+            assert!(!met.contains(&next) && next != PathItem::Map, "{next:?} after {met:?}");
+            if !matches!(next, PathItem::Recap(_)) {
                 assert_eq!(self.next(None), next, "a later visit");
                 self.finish(next);
             }
@@ -154,13 +154,13 @@ impl Profile {
 }
 
 /// Returns the short names of the given learning path items, separated by spaces.
-fn names(things: &[Thing]) -> String {
-    let name = |thing: &Thing| match *thing {
-        Thing::Dare(dare) => dare.id().to_owned(),
-        Thing::Puzzle(id) | Thing::Lesson(id) => id.to_owned(),
-        Thing::Problem(kind) => kind.id().to_owned(),
-        Thing::Recap(recap) => format!("({})", recap.id()),
-        Thing::Lab | Thing::Map => format!("{thing:?}"),
+fn names(things: &[PathItem]) -> String {
+    let name = |thing: &PathItem| match *thing {
+        PathItem::Dare(dare) => dare.id().to_owned(),
+        PathItem::Puzzle(id) | PathItem::Lesson(id) => id.to_owned(),
+        PathItem::Problem(kind) => kind.id().to_owned(),
+        PathItem::Recap(recap) => format!("({})", recap.id()),
+        PathItem::Lab | PathItem::Map => format!("{thing:?}"),
     };
     Vec::from_iter(things.iter().map(name)).join(" ")
 }
@@ -170,7 +170,7 @@ fn next_button_leads_through_every_activity_of_the_learning_path() {
     let puzzles = games::puzzles().into_iter().filter(|puzzle| puzzle.id == "oven").collect();
     let mut profile = Profile { puzzles, ..Profile::default() };
     assert!(!profile.ask(|learner| learner.has_begun()));
-    let ending = Thing::Recap(Recap::ENDING);
+    let ending = PathItem::Recap(Recap::ENDING);
     let module = profile.follow(profile.next(None), ending);
     assert_eq!(
         names(&module),
@@ -180,22 +180,22 @@ fn next_button_leads_through_every_activity_of_the_learning_path() {
     );
     assert_eq!(profile.switched, fallacies().collect());
     assert_eq!((profile.switched.len(), profile.drawn, profile.stepped), (8, 7, 2));
-    assert!(OUTCOMES.iter().all(|outcome| module.contains(&Thing::Lesson(outcome.lesson))));
+    assert!(OUTCOMES.iter().all(|outcome| module.contains(&PathItem::Lesson(outcome.lesson))));
     assert_eq!(profile.ask(|learner| learner.how_far()), (21, 21));
 
-    let further = profile.follow(ending, Thing::Map);
+    let further = profile.follow(ending, PathItem::Map);
     assert_eq!(names(&further), "(ending) real-causes deposit ghost cache vote raft in-doubt commit");
-    let met = module.iter().chain(&further).copied().filter(|thing| matches!(thing, Thing::Lesson(_)));
-    assert!(met.eq(syllabus::path_lessons().map(|topic| Thing::Lesson(topic.id))));
-    assert_eq!(profile.next(None), Thing::Map);
+    let met = module.iter().chain(&further).copied().filter(|thing| matches!(thing, PathItem::Lesson(_)));
+    assert!(met.eq(syllabus::path_lessons().map(|topic| PathItem::Lesson(topic.id))));
+    assert_eq!(profile.next(None), PathItem::Map);
 }
 
 #[test]
 fn lab_requires_all_eight_tasks_but_can_be_skipped() {
     let mut profile = Profile::of(&[(debris::TICKS, &Vec::from_iter(fallacies().skip(1)).join(" "))]);
-    profile.finish(Thing::Lesson("vendor"));
-    assert_eq!(profile.next(None), Thing::Lab);
-    assert_eq!(profile.next(Some(Thing::Lab)), Thing::Lesson("constellation"));
+    profile.finish(PathItem::Lesson("vendor"));
+    assert_eq!(profile.next(None), PathItem::Lab);
+    assert_eq!(profile.next(Some(PathItem::Lab)), PathItem::Lesson("constellation"));
 }
 
 #[test]
@@ -258,7 +258,7 @@ fn ready_made_courses_cover_the_module_with_built_in_lessons() {
 fn next_activity_follows_the_lesson_list_of_a_custom_course() {
     let mut profile = Profile::of(&[(LAST_LESSON, "raft"), ("progress-batch", "one+ >two+")]);
     profile.listed = vec!["gossip", "batch", "fallacies"];
-    assert_eq!(names(&profile.follow(profile.next(None), Thing::Map)), "gossip fallacies");
+    assert_eq!(names(&profile.follow(profile.next(None), PathItem::Map)), "gossip fallacies");
 }
 
 #[test]
@@ -290,7 +290,7 @@ fn learner_with_a_finished_lesson_skips_dares_but_not_the_core_module() {
     let rest = profile
         .ask(|learner| learner.path())
         .into_iter()
-        .filter(|it| !matches!(it, Thing::Dare(_) | Thing::Lab));
+        .filter(|it| !matches!(it, PathItem::Dare(_) | PathItem::Lab));
     rest.for_each(|thing| profile.finish(thing));
-    assert_eq!(profile.next(None), Thing::Lab, "what was passed over comes last, but for the dares");
+    assert_eq!(profile.next(None), PathItem::Lab, "what was passed over comes last, but for the dares");
 }

@@ -6,7 +6,7 @@ mod credit;
 mod given;
 mod later;
 
-use lightcone::analysis::practice::{Answer, Kind, Problem, Size, Slip, log_part};
+use lightcone::analysis::practice::{Answer, Kind, Problem, Size, MistakeKind, log_part};
 use lightcone::diagram::lettered::{End, Gesture, Layout, Viewport};
 use lightcone_app::practice::{Address, Attempt, Feedback, working_box};
 use lightcone_app::route::Route;
@@ -231,7 +231,7 @@ fn corrupt_answer_is_rejected_or_graded_without_panicking() {
                 continue;
             };
             marked +=
-                usize::from(problem.mark(&answer).is_err_and(|mistake| mistake.slip != Slip::Unfinished));
+                usize::from(problem.mark(&answer).is_err_and(|mistake| mistake.slip != MistakeKind::Unfinished));
         }
     }
     assert!(marked > 300, "{marked}");

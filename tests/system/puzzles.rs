@@ -12,8 +12,8 @@ use lightcone::sim::Icon;
 use lightcone_app::picture::PictureCache;
 use lightcone_app::puzzle::Game;
 use lightcone_app::puzzle::free::{self, FreePlay};
-use lightcone_course::board::{Board, Budget, Move, Verb};
-use lightcone_course::puzzle::{self, Examined};
+use lightcone_course::board::{Board, Budget, Move, MoveKind};
+use lightcone_course::puzzle::{self, SearchedProgram};
 
 const GROUPS: [&str; 5] = ["messages", "data", "leaders", "agreement", "finale"];
 
@@ -157,7 +157,7 @@ fn solver_proves_nothing_if_the_program_uses_time_or_randomness() {
              fn timer(&mut self, name: &str, net: &mut Net) {{ {handler} }}\n}}\n\
              fn always(nodes: &[Node]) {{ assert!(nodes[1].n == 0); }}\n"
         );
-        Examined::of(board(&text, "ring 3")).expect("a plain program").verdict
+        SearchedProgram::of(board(&text, "ring 3")).expect("a plain program").verdict
     };
     assert_eq!(verdict("self.n += 1;"), Verdict::Safe);
     for handler in ["self.n = net.now;", "self.n = net.random(9) as u64;"] {
@@ -193,7 +193,7 @@ fn built_in_puzzles_are_solvable_complete_and_hard_enough() {
     for name in GROUPS {
         let mut is_hard = false;
         for (id, spec) in group(name) {
-            let given = Examined::of(spec.board(None)).expect(&id);
+            let given = SearchedProgram::of(spec.board(None)).expect(&id);
             let won = given.shortest().expect(&id);
             let par = won.columns().len();
             is_hard = par >= 5 && given.solver.blind_wins(1_000) <= 200;
@@ -205,7 +205,7 @@ fn built_in_puzzles_are_solvable_complete_and_hard_enough() {
             for (place, column) in won.columns().iter().enumerate() {
                 let is_lit = !spec.given.rules_that_ran(&won.lines(place)).is_empty();
                 assert!(
-                    is_lit || matches!(column.made.verb(), Verb::Lose | Verb::Copy),
+                    is_lit || matches!(column.made.verb(), MoveKind::Lose | MoveKind::Copy),
                     "{id}: move {place}"
                 );
             }
@@ -232,7 +232,7 @@ fn built_in_puzzles_are_solvable_complete_and_hard_enough() {
 fn final_puzzle_needs_a_loss_a_duplicate_and_a_restart() {
     let (_, spec) = group("finale").remove(0);
     for moves in ["copy 1, restart 1 Oven", "lose 1, restart 1 Oven", "lose 1, copy 1"] {
-        let examined = Examined::of(board(&spec.given.text, moves)).expect("a plain program");
+        let examined = SearchedProgram::of(board(&spec.given.text, moves)).expect("a plain program");
         assert_eq!(examined.verdict, Verdict::Safe, "{moves}");
     }
 }
@@ -278,7 +278,7 @@ fn linter_reports_invalid_puzzles_at_the_right_line() {
 /// Wins a puzzle with the shortest move sequence and opens that run in the Lab. Returns the game and the
 /// Lab's model.
 fn lab_after_win(spec: PuzzleSpec) -> (Game, Model) {
-    let won = Examined::of(spec.board(None)).expect("a search").shortest().expect("a win");
+    let won = SearchedProgram::of(spec.board(None)).expect("a search").shortest().expect("a win");
     let mut game = Game::new(&Arc::new(spec));
     game.resume(&Move::write(&won.moves())).expect("its moves");
     let lab = Model::open(Link::parse(&game.link().write()).expect("a link"));

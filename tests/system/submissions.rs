@@ -2,7 +2,7 @@
 //! the failing run while the program is edited.
 
 use lightcone::app::instrument::InstrumentMsg;
-use lightcone::app::submission::{self, Standing, SubmissionView};
+use lightcone::app::submission::{self, SubmissionStatus, SubmissionView};
 use lightcone::app::{Model, Msg, restore, save, screen};
 use lightcone::diagram::shape::Shape;
 use lightcone::scenes::sandbox;
@@ -49,7 +49,7 @@ fn at_fault(model: &Model) -> Vec<(String, String)> {
 #[test]
 fn entering_a_program_shows_its_first_run_with_a_bar_for_each_call() {
     let mut model = typed("register/right");
-    assert_eq!((view(&model).standing, view(&model).is_other_run), (Standing::Open, false));
+    assert_eq!((view(&model).standing, view(&model).is_other_run), (SubmissionStatus::Open, false));
     // Each client makes three calls, followed by the read and the write that must be answered for liveness.
     assert_eq!(shown(&model, DESKTOP).twin.rows.len(), 15);
     assert_eq!(drawn(&model, DESKTOP, "bar").len(), 15);
@@ -66,7 +66,7 @@ fn entering_a_program_shows_its_first_run_with_a_bar_for_each_call() {
 #[test]
 fn a_stale_read_is_drawn_after_the_call_that_saw_the_newer_value() {
     let mut model = submitted("register/wrong-local-read");
-    assert_eq!(view(&model).standing, Standing::Fails);
+    assert_eq!(view(&model).standing, SubmissionStatus::Fails);
     assert!(screen::caption(&model).is_failure && screen::sentences(&model).is_empty());
     let (calls, blamed) = (challenge::calls(model.engine()), at_fault(&model));
     let last = calls.iter().max_by_key(|call| call.answered).expect("a call was answered");
@@ -86,7 +86,7 @@ fn a_stale_read_is_drawn_after_the_call_that_saw_the_newer_value() {
     }
     model.update(Msg::Seek(3));
     assert_eq!(at_fault(&model), blamed, "the picture keeps still while the run is wound back");
-    assert_eq!((view(&model).standing, faults(&model)), (Standing::Fails, Vec::new()));
+    assert_eq!((view(&model).standing, faults(&model)), (SubmissionStatus::Fails, Vec::new()));
 }
 
 #[test]
@@ -129,11 +129,11 @@ fn failing_run_is_kept_and_rechecked_after_each_edit() {
     // A saved session contains the failing run, but not the submission.
     for mut model in [restore(&save(&model)).expect("it was saved"), model] {
         model.run_program(&text("once/right"), false);
-        assert_eq!((view(&model).standing, screen::caption(&model).is_failure), (Standing::Survives, false));
+        assert_eq!((view(&model).standing, screen::caption(&model).is_failure), (SubmissionStatus::Survives, false));
         assert_eq!((model.spec().tape, model.spec().settings()), (failing.tape.clone(), failing.settings()));
         assert_eq!(drawn(&model, DESKTOP, "bar").len(), blamed.len());
         model.show_first_run();
-        assert_eq!((view(&model).standing, view(&model).is_other_run), (Standing::Open, false));
+        assert_eq!((view(&model).standing, view(&model).is_other_run), (SubmissionStatus::Open, false));
     }
 }
 
@@ -145,10 +145,10 @@ fn passed_submission_shows_its_score_until_the_program_changes() {
     let first = model.submitted().cloned().expect("it waits for its result");
     model.judge_submission(first.program().expect("a text"), challenge::submit(&first, None));
     let SubmissionView { standing, figures, remark, .. } = view(&model);
-    assert_eq!((standing, figures[0].value.as_str(), &figures[0].par), (Standing::Passed, "0.0", &None));
+    assert_eq!((standing, figures[0].value.as_str(), &figures[0].par), (SubmissionStatus::Passed, "0.0", &None));
     assert_eq!((&figures[1].value, remark), (&format!("{} ms", pass.score.ms), pass.tried));
     model.run_program(&(text("once/right") + "\n"), false);
-    assert_eq!((view(&model).standing, view(&model).figures), (Standing::Open, Vec::new()));
+    assert_eq!((view(&model).standing, view(&model).figures), (SubmissionStatus::Open, Vec::new()));
 }
 
 #[test]
@@ -156,7 +156,7 @@ fn longer_search_extends_a_pass_and_cancelling_it_keeps_the_pass() {
     let mut model = submitted("ids/right");
     let passed = view(&model);
     submission::search_longer(&mut model);
-    assert_eq!(view(&model).standing, Standing::Running);
+    assert_eq!(view(&model).standing, SubmissionStatus::Running);
     model.stop_submission();
     assert_eq!(view(&model), passed);
     submission::search_longer(&mut model);
@@ -176,17 +176,17 @@ fn submission_result_is_discarded_after_cancelling_or_editing() {
     let first = model.spec();
     let result = || judged::outcome(&first);
     model.submit();
-    assert_eq!(view(&model).standing, Standing::Running);
+    assert_eq!(view(&model).standing, SubmissionStatus::Running);
     model.stop_submission();
     model.judge_submission(&wrong, result());
-    assert_eq!((view(&model).standing, view(&model).is_other_run), (Standing::Open, false));
+    assert_eq!((view(&model).standing, view(&model).is_other_run), (SubmissionStatus::Open, false));
 
     model.submit();
     model.run_program(&text("once/right"), false);
-    assert_eq!(view(&model).standing, Standing::Open);
+    assert_eq!(view(&model).standing, SubmissionStatus::Open);
     model.submit();
     model.judge_submission(&wrong, result());
-    assert_eq!((view(&model).standing, model.program()), (Standing::Running, Some(&*text("once/right"))));
+    assert_eq!((view(&model).standing, model.program()), (SubmissionStatus::Running, Some(&*text("once/right"))));
 }
 
 #[test]

@@ -9,8 +9,8 @@ mod stories;
 use lightcone::app::{Link, lesson_file};
 use lightcone::explore::solver::{Solver, Solving, Verdict};
 use lightcone::scenes::{RunSpec, sandbox};
-use lightcone_app::puzzle::{CureStatus, Game, GameMsg, Group, Mood, Phase};
-use lightcone_course::board::{Board, Budget, Close, Move};
+use lightcone_app::puzzle::{FixStatus, Game, GameMsg, Group, Mood, Phase};
+use lightcone_course::board::{Board, Budget, FailureEnding, Move};
 
 const LAMP: &str = include_str!("verdicts/blinking-lamp.txt");
 const RETRY: &str = include_str!("verdicts/starved-retry.txt");
@@ -77,7 +77,7 @@ fn final_check_is_evaluated_for_infinite_runs_and_exhausted_budgets() {
         let start = board(&text, moves);
         let Verdict::BreakableLater(run) = search(&start).0 else { panic!("{moves}: {text}") };
         let played = start.continued(&run).expect("the board plays it");
-        let close = if lap > 0 { Close::Lap(lap) } else { Close::Halt };
+        let close = if lap > 0 { FailureEnding::Lap(lap) } else { FailureEnding::Halt };
         assert_eq!((run.close, played.close()), (close, close), "{text}");
         assert_eq!(played.engine().halt().map(|(_, halt)| halt.claim), Some("at-end"), "{text}");
         // A link to the run reproduces the same failure.
@@ -131,7 +131,7 @@ fn failure_beyond_the_move_limit_is_found_and_replayed() {
     // With `ends: 30 s`, the default run lasts long enough to overflow.
     let start = board(&format!("// ends: 30 s\n{counting}"), "");
     let Verdict::BreakableLater(run) = search(&start).0 else { panic!("no overflow") };
-    assert_eq!((run.length(), run.close), (256, Close::Halt));
+    assert_eq!((run.length(), run.close), (256, FailureEnding::Halt));
     assert!(
         start.continued(&run).is_ok_and(|end| end.harm().is_some_and(|harm| harm.what.contains("overflow")))
     );
@@ -201,7 +201,7 @@ fn fix_that_loops_forever_gets_a_lint_warning_and_shows_its_cycle() {
     game.update(GameMsg::Cure(0));
     settle(&mut game);
     let caption = game.caption();
-    assert_eq!((game.cure_status(0), caption.mood), (Some(&CureStatus::SameOrder), Mood::Harm));
+    assert_eq!((game.cure_status(0), caption.mood), (Some(&FixStatus::SameOrder), Mood::Harm));
     assert_eq!(
         (&*caption.lead, &*caption.text),
         ("The run never ends: its last move repeats for ever.", "The Lamp stays at 80.")
@@ -217,7 +217,7 @@ fn fix_that_loops_forever_gets_a_lint_warning_and_shows_its_cycle() {
     game.update(GameMsg::Start);
     Move::read("d0.1.1-d0.1.0").into_iter().flatten().for_each(|made| drop(game.update(GameMsg::Play(made))));
     settle(&mut game);
-    assert_eq!((game.phase(), game.board().close()), (Phase::Continuation, Close::Lap(1)));
+    assert_eq!((game.phase(), game.board().close()), (Phase::Continuation, FailureEnding::Lap(1)));
     game.update(GameMsg::Undo);
     assert_eq!((game.phase(), game.board().columns().len()), (Phase::Playing, 1));
 }

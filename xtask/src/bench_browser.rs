@@ -1,16 +1,16 @@
 //! The `bench-browser`, `bench-lines` and `bench-waits` commands, which benchmark the release page in
 //! Chromium.
 
-use crate::page::Form;
-use crate::{Done, say, shell, site, tools};
+use crate::page::BuildMode;
+use crate::{TaskResult, say, shell, site, tools};
 
 /// Builds the release page and runs both benchmarks on it.
 ///
 /// # Errors
 /// When a tool is missing and cannot be installed, or the build or a benchmark fails.
-pub fn run() -> Done {
+pub fn run() -> TaskResult {
     tools::node::install()?;
-    site::build(Form::Optimised)?;
+    site::build(BuildMode::Optimised)?;
     say::step("Timing the page (some minutes; leave the machine alone meanwhile)");
     pages("lines.mjs", &[])?;
     pages("waits.mjs", &[])
@@ -21,7 +21,7 @@ pub fn run() -> Done {
 ///
 /// # Errors
 /// Fails if a required tool cannot be installed or a page does not load.
-pub fn pages(script: &str, others: &[&str]) -> Done {
+pub fn pages(script: &str, others: &[&str]) -> TaskResult {
     let browser = tools::browser::install()?;
     tools::node::install()?;
     shell::run(

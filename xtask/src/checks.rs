@@ -25,10 +25,10 @@ mod webkit;
 mod workspace;
 
 use crate::page::{Form, module};
-use crate::{Done, say, tools};
+use crate::{TaskResult, say, tools};
 use browser::Page;
 use job::Job;
-use parts::{After, Chosen, LONG, Selection, Size};
+use parts::{Prerequisite, Chosen, LONG, Selection, Size};
 use passed::Passed;
 use plan::{Plan, Step};
 use report::Report;
@@ -57,7 +57,7 @@ pub fn precompile_page() -> Done {
 ///
 /// # Errors
 /// Fails if a check fails, runs no tests or skips one, or if an option is unknown.
-pub fn test(options: &[&str]) -> Done {
+pub fn test(options: &[&str]) -> TaskResult {
     run(&Selection::parse(options)?, false)
 }
 
@@ -65,14 +65,14 @@ pub fn test(options: &[&str]) -> Done {
 ///
 /// # Errors
 /// Fails if a check fails, runs no tests or skips one, or if an option is unknown.
-pub fn ci(options: &[&str]) -> Done {
+pub fn ci(options: &[&str]) -> TaskResult {
     let (resume, options): (Vec<&str>, Vec<&str>) = options.iter().partition(|option| **option == "--resume");
     let selection = Selection::parse_ci(&options)?;
     // Passes are recorded only for the small size, and say nothing about the extended one.
     run(&selection, !resume.is_empty() && selection.share == Selection::CI.share)
 }
 
-fn run(selection: &Selection, is_resumed: bool) -> Done {
+fn run(selection: &Selection, is_resumed: bool) -> TaskResult {
     let (mut report, passed) = (Report::start(), Passed::open());
     let mut must_run = |name, output| {
         let is_skipped = is_resumed && passed.has(name, output);
@@ -90,26 +90,26 @@ fn run(selection: &Selection, is_resumed: bool) -> Done {
         ));
     }
     let page = selection.share.page();
-    let needs_page = parts.iter().any(|part| part.after == After::ToolsAndPage);
+    let needs_page = parts.iter().any(|part| part.after == Prerequisite::ToolsAndPage);
     let mut page = (needs_page && must_run(page.name(), Some(&page.folder()))).then(|| page.start_build());
     let mut tools = match selection.chosen {
-        _ if parts.iter().all(|part| part.after == After::Nothing) => None,
+        _ if parts.iter().all(|part| part.after == Prerequisite::Nothing) => None,
         Chosen::Test => Some(Job::start(TEST_TOOLS)),
         Chosen::Ci | Chosen::All | Chosen::Only(LONG) => Some(Job::start(ALL_TOOLS)),
         Chosen::Only(_) => None,
     };
     let mut built = Ok(());
     for (nth, part) in (1..).zip(parts) {
-        if let Some(Err(why)) = tools.take_if(|_| part.after != After::Nothing).map(|job| report.join(job)) {
+        if let Some(Err(why)) = tools.take_if(|_| part.after != Prerequisite::Nothing).map(|job| report.join(job)) {
             // Only warn here. The part that needs the tool retries and reports the failure.
             say::warning(&why);
         }
-        if let Some(job) = page.take_if(|_| part.after == After::ToolsAndPage) {
+        if let Some(job) = page.take_if(|_| part.after == Prerequisite::ToolsAndPage) {
             built = report.join(job);
         }
         let title = format!("Part {nth} of {count}, after {} min: {}", report.seconds() / 60, part.title);
         report.part(part.name, &title, || {
-            if part.after == After::ToolsAndPage {
+            if part.after == Prerequisite::ToolsAndPage {
                 built.clone()?;
             }
             (part.run)(selection.share)
@@ -128,7 +128,7 @@ fn run(selection: &Selection, is_resumed: bool) -> Done {
 ///
 /// # Errors
 /// Fails if a check fails or git cannot list the changes.
-pub fn check(since: Option<&str>) -> Done {
+pub fn check(since: Option<&str>) -> TaskResult {
     let (described, files) = changes::since(since)?;
     if files.is_empty() {
         say::line(&format!("No file has changed {described}. Nothing was checked."));
@@ -200,7 +200,7 @@ pub fn check(since: Option<&str>) -> Done {
 ///
 /// # Errors
 /// Fails if the job fails or does not exist.
-pub fn job(name: &str) -> Done {
+pub fn job(name: &str) -> TaskResult {
     use tools::{browser, cargo_tools};
     // `and` is eager, so every tool is tried even after a failure. Different parts need different tools.
     match name {

@@ -10,9 +10,9 @@ use std::path::{Path, PathBuf};
 use lightcone_pack::previews::BaseUrl;
 use lightcone_pack::{Format, pack};
 
-use crate::page::Form;
+use crate::page::BuildMode;
 use crate::page::files::Files;
-use crate::{Done, say, shell, site};
+use crate::{TaskResult, say, shell, site};
 
 /// The default output folder for release downloads.
 const OUT: &str = "target/downloads";
@@ -47,11 +47,11 @@ impl Part {
     ///
     /// # Errors
     /// Fails if `site` contains no built page, a tool is missing, or a file cannot be read or written.
-    pub fn make(self, site: &Path, out: &Path) -> Done<PathBuf> {
+    pub fn make(self, site: &Path, out: &Path) -> TaskResult<PathBuf> {
         self.make_for(None, site, out)
     }
 
-    fn make_for(self, base: Option<&BaseUrl>, site: &Path, out: &Path) -> Done<PathBuf> {
+    fn make_for(self, base: Option<&BaseUrl>, site: &Path, out: &Path) -> TaskResult<PathBuf> {
         if !site.join("index.html").is_file() || !site.join("lightcone.js").is_file() {
             return Err(format!(
                 "{} does not contain a built page. `cargo xtask build` writes one to {}.",
@@ -79,7 +79,7 @@ impl Part {
 ///
 /// # Errors
 /// When it cannot be written.
-pub fn write(out: &Path, name: &str, content: &[u8]) -> Done<PathBuf> {
+pub fn write(out: &Path, name: &str, content: &[u8]) -> TaskResult<PathBuf> {
     let path = out.join(name);
     fs::write(&path, content).map_err(|why| format!("cannot write {}: {why}", path.display()))?;
     Ok(path)
@@ -95,7 +95,7 @@ struct Options {
 }
 
 impl Options {
-    fn parse(words: &[&str]) -> Done<Self> {
+    fn parse(words: &[&str]) -> TaskResult<Self> {
         let mut options = Self::default();
         let mut rest = words.iter();
         while let Some(word) = rest.next() {
@@ -131,11 +131,11 @@ impl Options {
 ///
 /// # Errors
 /// Fails if an option is invalid, or the page or a download cannot be built.
-pub fn run(words: &[&str]) -> Done {
+pub fn run(words: &[&str]) -> TaskResult {
     let Options { site, out, base, parts } = Options::parse(words)?;
     let site = match site {
         Some(site) => site,
-        None => site::build(Form::Optimised).map(|()| shell::root().join(site::DIST))?,
+        None => site::build(BuildMode::Optimised).map(|()| shell::root().join(site::DIST))?,
     };
     let out = out.unwrap_or_else(|| shell::root().join(OUT));
     say::step("Writing the downloads");
@@ -151,7 +151,7 @@ pub fn run(words: &[&str]) -> Done {
 ///
 /// # Errors
 /// Fails if one of them cannot be read.
-pub fn licences() -> Done<Files> {
+pub fn licences() -> TaskResult<Files> {
     let mut files = Files::default();
     for name in ["LICENSE-APACHE", "LICENSE-MIT"] {
         files.put(name, project_file(name)?);
@@ -160,12 +160,12 @@ pub fn licences() -> Done<Files> {
     Ok(files)
 }
 
-fn project_file(name: &str) -> Done<String> {
+fn project_file(name: &str) -> TaskResult<String> {
     fs::read_to_string(shell::root().join(name)).map_err(|why| format!("cannot read {name}: {why}"))
 }
 
 /// Finds the file named `STEM-HASH.EXTENSION`. Fails unless there is exactly one.
-fn hashed<'a>(files: &'a Files, stem: &str, extension: &str) -> Done<&'a str> {
+fn hashed<'a>(files: &'a Files, stem: &str, extension: &str) -> TaskResult<&'a str> {
     let (start, end) = (format!("{stem}-"), format!(".{extension}"));
     let names = files.0.keys().filter(|name| name.starts_with(&start) && name.ends_with(&end));
     match Vec::from_iter(names)[..] {

@@ -5,7 +5,7 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::{Done, say, shell};
+use crate::{TaskResult, say, shell};
 
 /// The names of the fuzz targets in `fuzz/Cargo.toml`.
 const TARGETS: [&str; 4] = ["link", "cli_args", "import", "figure"];
@@ -26,7 +26,7 @@ const INSTRUMENTATION: &str = "-Cpasses=sancov-module -Ccodegen-units=1 \
 /// # Errors
 /// Fails if an argument is invalid, a target cannot be built, or the fuzzer finds a failure. Failing inputs
 /// are saved in `fuzz/artifacts`.
-pub fn run(arguments: &[&str]) -> Done {
+pub fn run(arguments: &[&str]) -> TaskResult {
     let (targets, seconds) = asked(arguments)?;
     let triple = host()?;
     say::step("Building the fuzz targets (two minutes when nothing is built yet; needs a C++ compiler)");
@@ -78,7 +78,7 @@ const WITH_FIELDS: [(&str, &str); 7] = [
 
 /// Seeds the corpus with a log in every format, which random input would not discover. Each is prefixed with
 /// the byte that selects the target's mode.
-fn seed_logs(corpus: &Path) -> Done {
+fn seed_logs(corpus: &Path) -> TaskResult {
     let logs = shell::root().join(LOGS);
     let cannot =
         |why: std::io::Error| format!("cannot copy {} to {}: {why}", logs.display(), corpus.display());
@@ -98,7 +98,7 @@ fn seed_logs(corpus: &Path) -> Done {
 const NOTATION: &str = "www/notation.md";
 
 /// Seeds the corpus with the example figures from the notation's documentation.
-fn seed_figures(corpus: &Path) -> Done {
+fn seed_figures(corpus: &Path) -> TaskResult {
     let cannot = |why: std::io::Error| format!("cannot copy the figures of {NOTATION}: {why}");
     let page = std::fs::read_to_string(shell::root().join(NOTATION)).map_err(cannot)?;
     let figures = page.split("```figure\n").skip(1).filter_map(|rest| rest.split("```").next());
@@ -109,7 +109,7 @@ fn seed_figures(corpus: &Path) -> Done {
 }
 
 /// Parses the arguments `[TARGET] [SECONDS]` into the targets to fuzz and the time for each.
-fn asked<'a>(arguments: &[&'a str]) -> Done<(Vec<&'a str>, u32)> {
+fn asked<'a>(arguments: &[&'a str]) -> TaskResult<(Vec<&'a str>, u32)> {
     let number = |word: &str| word.parse::<u32>().ok().filter(|seconds| *seconds > 0);
     let (named, seconds) = match *arguments {
         [] => (None, SECONDS),
@@ -138,7 +138,7 @@ fn folder(name: &str) -> PathBuf {
 }
 
 /// Returns the host's target triple. Passing it as `--target` stops Cargo from instrumenting build scripts.
-fn host() -> Done<String> {
+fn host() -> TaskResult<String> {
     shell::capture(shell::command("rustc").arg("-vV"))
         .and_then(|said| said.lines().find_map(|line| line.strip_prefix("host: ").map(str::to_owned)))
         .ok_or_else(|| "cannot determine the host platform from rustc".to_owned())

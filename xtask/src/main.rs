@@ -18,7 +18,7 @@ mod tools;
 use std::process::ExitCode;
 
 /// A result whose error is a sentence that tells the user what went wrong and how to fix it.
-type Done<T = ()> = Result<T, String>;
+type TaskResult<T = ()> = Result<T, String>;
 
 const HELP: &str = "\
 Usage: cargo xtask COMMAND
@@ -93,7 +93,7 @@ fn main() -> ExitCode {
         ["job", name] => checks::job(name),
         ["precompile-page"] => checks::precompile_page(),
         ["page-for-trunk"] => page::make_for_trunk(),
-        ["page-for-program", folder] => page::make(page::Form::Release, folder.as_ref()),
+        ["page-for-program", folder] => page::make(page::BuildMode::Release, folder.as_ref()),
         [] | ["help" | "--help" | "-h"] => {
             say::line(HELP);
             Ok(())

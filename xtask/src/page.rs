@@ -47,7 +47,7 @@ use std::path::Path;
 pub use lightcone_pack::files;
 use lightcone_pack::previews::{self, BaseUrl};
 
-use crate::{Done, say};
+use crate::{TaskResult, say};
 use files::Files;
 use local_paths::LocalPaths;
 use module::{Module, Program};
@@ -60,7 +60,7 @@ const TRUNK_MARK: &str = "{{__TRUNK";
 
 /// The build mode of the web page.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Form {
+pub enum BuildMode {
     /// A fast build without a Content Security Policy.
     Development,
     /// A release build, as small as the installed tools allow. Missing tools only make it larger.
@@ -72,7 +72,7 @@ pub enum Form {
     Checked,
 }
 
-impl Form {
+impl BuildMode {
     /// Returns whether a missing build tool is an error in this mode.
     fn needs_tools(self) -> bool {
         matches!(self, Self::Optimised | Self::Checked)
@@ -90,7 +90,7 @@ impl Form {
 
 /// A built page in memory, not yet written to disk.
 struct Page {
-    form: Form,
+    form: BuildMode,
     files: Files,
     loaded: weight::Loaded,
 }
@@ -98,9 +98,9 @@ struct Page {
 impl Page {
     /// Writes the files to `folder`, then compresses and checks a release. If a check fails, the files are
     /// left for inspection.
-    fn write(&self, folder: &Path) -> Done {
+    fn write(&self, folder: &Path) -> TaskResult {
         self.files.write(folder)?;
-        if self.form == Form::Development {
+        if self.form == BuildMode::Development {
             return Ok(());
         }
         weight::compress_and_check(folder, &self.files, &self.loaded, self.form)?;
@@ -113,7 +113,7 @@ impl Page {
 /// # Errors
 /// Fails if compilation, file access or optimisation fails, if a release contains a local path, or if a
 /// `Checked` build exceeds its size limits.
-pub fn make(form: Form, folder: &Path) -> Done {
+pub fn make(form: BuildMode, folder: &Path) -> TaskResult {
     make_for(None, form, folder)
 }
 
@@ -121,7 +121,7 @@ pub fn make(form: Form, folder: &Path) -> Done {
 ///
 /// # Errors
 /// Fails under the same conditions as [`make`].
-pub fn make_for(base: Option<&BaseUrl>, form: Form, folder: &Path) -> Done {
+pub fn make_for(base: Option<&BaseUrl>, form: BuildMode, folder: &Path) -> TaskResult {
     let page = build(form, base)?;
     if folder.exists() {
         fs::remove_dir_all(folder).map_err(|why| format!("cannot empty {}: {why}", folder.display()))?;
@@ -134,12 +134,12 @@ pub fn make_for(base: Option<&BaseUrl>, form: Form, folder: &Path) -> Done {
 ///
 /// # Errors
 /// Fails under the same conditions as [`make`].
-pub fn make_for_trunk() -> Done {
+pub fn make_for_trunk() -> TaskResult {
     let folder = std::env::var_os("TRUNK_STAGING_DIR")
         .ok_or("this command is only for trunk, which sets TRUNK_STAGING_DIR. Run `cargo xtask build`.")?;
     let folder = Path::new(&folder);
     let is_release = std::env::var("TRUNK_PROFILE").as_deref() == Ok("release");
-    let form = if is_release { Form::Release } else { Form::Development };
+    let form = if is_release { BuildMode::Release } else { BuildMode::Development };
     crate::site::prepare(form)?;
     let mut page = build(form, None)?;
     let made = fs::read_to_string(folder.join("index.html"))
@@ -157,7 +157,7 @@ pub fn make_for_trunk() -> Done {
 ///
 /// # Errors
 /// Fails if a file cannot be read.
-pub fn differences(ours: &Path, theirs: &Path) -> Done<Vec<String>> {
+pub fn differences(ours: &Path, theirs: &Path) -> TaskResult<Vec<String>> {
     let [ours, mut theirs] = [Files::read(ours)?, Files::read(theirs)?];
     let page = theirs.text("index.html")?;
     let reload = html::inline_scripts(&page).find(|script| script.contains(TRUNK_MARK));
@@ -171,10 +171,10 @@ pub fn differences(ours: &Path, theirs: &Path) -> Done<Vec<String>> {
     Ok(differs.chain(none).collect())
 }
 
-fn build(form: Form, base: Option<&BaseUrl>) -> Done<Page> {
-    let is_release = form != Form::Development;
+fn build(form: BuildMode, base: Option<&BaseUrl>) -> TaskResult<Page> {
+    let is_release = form != BuildMode::Development;
     let bundles = bundle::ALL.iter().map(|bundle| Ok((bundle.file(), bundle.script(form)?)));
-    let bundles = bundles.collect::<Done<Vec<_>>>()?;
+    let bundles = bundles.collect::<TaskResult<Vec<_>>>()?;
     let (optimiser, minifier) = if is_release { (Optimiser::find(), Minifier::find()) } else { (None, None) };
     if form.needs_tools() && (optimiser.is_none() || minifier.is_none()) {
         return Err("the downloads and the checks need the optimised page, and there is no wasm-opt of version 132 or newer, or no esbuild.".to_owned());
@@ -199,7 +199,7 @@ fn build(form: Form, base: Option<&BaseUrl>) -> Done<Page> {
     }
     let style = files.put_by_content("style", "css", small("style.css", style)?.into_bytes());
 
-    let mut put = |module: Module| -> Done<Program> {
+    let mut put = |module: Module| -> TaskResult<Program> {
         let stem = module.name;
         let wasm = files.put_by_content(stem, "wasm", module.wasm);
         let script = module.script.replace(&format!("{stem}_bg.wasm"), &wasm);
@@ -270,26 +270,26 @@ fn build(form: Form, base: Option<&BaseUrl>) -> Done<Page> {
 
 /// Compiles the page's WebAssembly modules and chunks. They are post-processed in parallel, because the
 /// optimiser uses only one core.
-fn modules(form: Form, is_bare: bool, optimiser: Option<&Optimiser>) -> Done<([Module; 4], Vec<Chunk>)> {
+fn modules(form: BuildMode, is_bare: bool, optimiser: Option<&Optimiser>) -> TaskResult<([Module; 4], Vec<Chunk>)> {
     let optimise = |mut module: Module| {
         if let Some(optimiser) = optimiser {
             let (wasm, script) =
                 (optimiser.optimise(module.name, &module.wasm)?, learn::without_exports(&module.script));
             module.unoptimised = Some((replace(&mut module.wasm, wasm), replace(&mut module.script, script)));
         }
-        Done::Ok(module)
+        TaskResult::Ok(module)
     };
     let optimise_chunks = |chunks: &mut [Chunk]| {
         let Some(optimiser) = optimiser else { return Ok(()) };
         chunks.iter_mut().try_for_each(|chunk| {
             chunk.wasm = optimiser.optimise(&chunk.stem(), &chunk.wasm)?;
-            Done::Ok(())
+            TaskResult::Ok(())
         })
     };
     let whole = |name| {
         let path = module::path(name, form);
         let generate = || Module::of(name, &path, is_bare, false);
-        if form == Form::Development { module_cache::module(name, &path, generate) } else { generate() }
+        if form == BuildMode::Development { module_cache::module(name, &path, generate) } else { generate() }
     };
     let [name, workers @ ..] = module::PROGRAMS;
     let split = split::attempt(form, say::warning, || {
@@ -319,7 +319,7 @@ fn modules(form: Form, is_bare: bool, optimiser: Option<&Optimiser>) -> Done<([M
         let no_panic = "making a module does not panic";
         largest.join().expect(no_panic)?;
         let [reader, judge, packer] = workers.map(|made| made.join().expect(no_panic));
-        Done::Ok([main, reader?, judge?, packer?])
+        TaskResult::Ok([main, reader?, judge?, packer?])
     })?;
     Ok((modules, chunks))
 }

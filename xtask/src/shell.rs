@@ -5,7 +5,7 @@ use std::io::{BufRead as _, BufReader, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use crate::{Done, say};
+use crate::{TaskResult, say};
 
 /// Returns the repository's root. It is determined at run time, so that a moved clone still works.
 pub fn root() -> PathBuf {
@@ -28,7 +28,7 @@ impl Scratch {
     ///
     /// # Errors
     /// Fails if the folder cannot be created or already exists.
-    pub fn new(name: &str) -> Done<Self> {
+    pub fn new(name: &str) -> TaskResult<Self> {
         let folder = env::temp_dir().join(format!("lightcone-{name}-{}", std::process::id()));
         std::fs::create_dir(&folder).map_err(|why| format!("cannot create {}: {why}", folder.display()))?;
         Ok(Self(folder))
@@ -65,7 +65,7 @@ pub fn cargo() -> Command {
 ///
 /// # Errors
 /// Fails if the command cannot be started or exits unsuccessfully. The message includes the command line.
-pub fn run(command: &mut Command) -> Done {
+pub fn run(command: &mut Command) -> TaskResult {
     let status = command.status().map_err(|why| format!("cannot start `{}`: {why}", line_of(command)))?;
     if status.success() { Ok(()) } else { Err(format!("`{}` failed ({status})", line_of(command))) }
 }
@@ -75,7 +75,7 @@ pub fn run(command: &mut Command) -> Done {
 ///
 /// # Errors
 /// Fails if the command cannot be started or its output cannot be read.
-pub fn run_reading(command: &mut Command, mut reader: impl FnMut(&str)) -> Done<bool> {
+pub fn run_reading(command: &mut Command, mut reader: impl FnMut(&str)) -> TaskResult<bool> {
     let line = line_of(command);
     let failed = |why| format!("cannot run `{line}`: {why}");
     let mut child = command.stdout(Stdio::piped()).spawn().map_err(failed)?;
@@ -103,7 +103,7 @@ pub fn capture(command: &mut Command) -> Option<String> {
 ///
 /// # Errors
 /// Fails under the same conditions as [`run`].
-pub fn output(command: &mut Command) -> Done<String> {
+pub fn output(command: &mut Command) -> TaskResult<String> {
     let line = line_of(command);
     let output =
         command.stderr(Stdio::inherit()).output().map_err(|why| format!("cannot start `{line}`: {why}"))?;
@@ -118,7 +118,7 @@ pub fn output(command: &mut Command) -> Done<String> {
 ///
 /// # Errors
 /// Fails like [`run`], or if the output is not UTF-8.
-pub fn filter(command: &mut Command, text: &str) -> Done<String> {
+pub fn filter(command: &mut Command, text: &str) -> TaskResult<String> {
     let line = line_of(command);
     let failed = |why: std::io::Error| format!("cannot run `{line}`: {why}");
     let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().map_err(failed)?;
@@ -155,7 +155,7 @@ pub fn find(name: &str) -> Option<PathBuf> {
 }
 
 /// Returns the value of `PATH` with `folders` prepended.
-pub fn path_with(folders: &[PathBuf]) -> Done<std::ffi::OsString> {
+pub fn path_with(folders: &[PathBuf]) -> TaskResult<std::ffi::OsString> {
     let old = env::var_os("PATH").unwrap_or_default();
     let all = folders.iter().cloned().chain(env::split_paths(&old));
     env::join_paths(all).map_err(|why| format!("cannot extend the search path: {why}"))

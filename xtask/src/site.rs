@@ -10,8 +10,8 @@ use std::time::Duration;
 use lightcone_pack::previews::BaseUrl;
 use lightcone_server::Server;
 
-use crate::page::{self, Form};
-use crate::{Done, say, shell, tools};
+use crate::page::{self, BuildMode};
+use crate::{TaskResult, say, shell, tools};
 use served::{Served, State};
 
 /// Output folder of the release build.
@@ -38,12 +38,12 @@ const AFTER_FAILURE: Duration = Duration::from_secs(2);
 /// # Errors
 /// Fails if an option is invalid, the port is in use, a required tool cannot be installed, or the first build
 /// fails.
-pub fn serve(options: &[&str]) -> Done {
-    let (mut port, mut form, mut is_opened) = (8080, Form::Development, someone_is_watching());
+pub fn serve(options: &[&str]) -> TaskResult {
+    let (mut port, mut form, mut is_opened) = (8080, BuildMode::Development, someone_is_watching());
     let mut rest = options.iter();
     while let Some(option) = rest.next() {
         match *option {
-            "--release" => form = Form::Release,
+            "--release" => form = BuildMode::Release,
             "--open" => is_opened = true,
             "--port" => {
                 let given = rest.next().and_then(|port| port.parse().ok());
@@ -97,7 +97,7 @@ pub fn serve(options: &[&str]) -> Done {
 ///
 /// # Errors
 /// Fails if a required tool cannot be installed or the build fails.
-pub fn build(form: Form) -> Done {
+pub fn build(form: BuildMode) -> TaskResult {
     build_for(None, form)
 }
 
@@ -105,10 +105,10 @@ pub fn build(form: Form) -> Done {
 ///
 /// # Errors
 /// Fails like [`build`], or if an option is invalid.
-pub fn build_with(options: &[&str]) -> Done {
+pub fn build_with(options: &[&str]) -> TaskResult {
     match options {
-        [] => build(Form::Release),
-        ["--base-url"] | ["--base-url", _] => build_for(Some(&base_url(options.get(1))?), Form::Release),
+        [] => build(BuildMode::Release),
+        ["--base-url"] | ["--base-url", _] => build_for(Some(&base_url(options.get(1))?), BuildMode::Release),
         _ => Err(format!("`build` cannot use `{}`; its only option is --base-url URL", options.join(" "))),
     }
 }
@@ -117,11 +117,11 @@ pub fn build_with(options: &[&str]) -> Done {
 ///
 /// # Errors
 /// Fails if the value is missing or is not a valid site URL.
-pub fn base_url(given: Option<&&str>) -> Done<BaseUrl> {
+pub fn base_url(given: Option<&&str>) -> TaskResult<BaseUrl> {
     given.ok_or("`--base-url` needs a URL")?.parse().map_err(|why| format!("--base-url: {why}"))
 }
 
-fn build_for(base: Option<&BaseUrl>, form: Form) -> Done {
+fn build_for(base: Option<&BaseUrl>, form: BuildMode) -> TaskResult {
     prepare(form)?;
     let watch = say::Stopwatch::start();
     say::step(&format!("Building the release page. {}", form.wait()));
@@ -134,9 +134,9 @@ fn build_for(base: Option<&BaseUrl>, form: Form) -> Done {
 ///
 /// # Errors
 /// Fails if the WebAssembly target is missing and cannot be added.
-pub fn prepare(form: Form) -> Done {
+pub fn prepare(form: BuildMode) -> TaskResult {
     tools::rust::wasm_target()?;
-    if form != Form::Development
+    if form != BuildMode::Development
         && let Err(why) = tools::node::install()
     {
         // Without the optimiser the page is larger, but still works.

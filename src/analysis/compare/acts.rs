@@ -9,13 +9,13 @@ use lightcone_engine::sim::{EventKind, Trace};
 
 /// The key by which events are matched across runs: the event's kind, its label's index in [`Words`], its
 /// label's number, and its message's `(sender, receiver, sequence number)`.
-pub(super) type Act = (EventKind, u32, Option<u32>, Option<(NodeId, NodeId, u32)>);
+pub(super) type EventKey = (EventKind, u32, Option<u32>, Option<(NodeId, NodeId, u32)>);
 
 /// Events of one node, each with its matching key.
-pub(super) type Acts = Vec<(Act, EventId)>;
+pub(super) type KeyedEvents = Vec<(EventKey, EventId)>;
 
 /// Hashes an event's matching key.
-pub(super) fn mixed((kind, word, number, message): &Act) -> usize {
+pub(super) fn mixed((kind, word, number, message): &EventKey) -> usize {
     // Multiplying by 2^64 divided by the golden ratio spreads nearby values (Knuth 1973, section 6.4).
     let mix = |hash: u64, part: u64| (hash ^ part).wrapping_mul(0x9E37_79B9_7F4A_7C15).rotate_left(29);
     let ends = message.map_or(0, |(from, to, _)| u64::from(from.0) << 32 | u64::from(to.0) << 16);
@@ -27,7 +27,7 @@ pub(super) fn mixed((kind, word, number, message): &Act) -> usize {
 
 /// Calls `of` for each pair of events with equal keys, one from each list. The nth occurrence of a key in
 /// `ours` is paired with its nth occurrence in `theirs`.
-pub(super) fn pair(ours: &mut Acts, theirs: &mut Acts, mut of: impl FnMut(EventId, EventId)) {
+pub(super) fn pair(ours: &mut KeyedEvents, theirs: &mut KeyedEvents, mut of: impl FnMut(EventId, EventId)) {
     ours.order();
     theirs.order();
     let mut rest = theirs.as_slice();
@@ -42,7 +42,7 @@ pub(super) fn pair(ours: &mut Acts, theirs: &mut Acts, mut of: impl FnMut(EventI
 
 /// An interner that numbers the label texts of two runs.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Words {
+pub(super) struct LabelInterner {
     numbers: BTreeMap<String, u32>,
     /// The most recently interned text and its number, cached because consecutive events often share a label.
     last: Option<(String, u32)>,
@@ -50,13 +50,13 @@ pub(super) struct Words {
     is_whole: bool,
 }
 
-impl Words {
+impl LabelInterner {
     pub(super) fn of(left: &Trace, right: &Trace) -> Self {
         Self { is_whole: left.is_of_log() || right.is_of_log(), ..Self::default() }
     }
 
     /// Returns the matching key of `event`. `place` maps the trace's node IDs to those of the left run.
-    pub(super) fn act(&mut self, trace: &Trace, event: EventId, place: &[NodeId]) -> Act {
+    pub(super) fn act(&mut self, trace: &Trace, event: EventId, place: &[NodeId]) -> EventKey {
         let message = trace.message(event).map(|message| {
             let at = |node: NodeId| place[node.index()];
             (at(trace.sender(message)), at(trace.receiver(message)), trace.nth(message))

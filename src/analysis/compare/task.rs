@@ -7,7 +7,7 @@
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::Trace;
 
-use super::acts::{Acts, Words, mixed, pair};
+use super::acts::{KeyedEvents, LabelInterner, mixed, pair};
 use super::{Comparison, Divergence, Standing};
 
 /// The approximate number of events per bucket, which are sorted in one step.
@@ -41,7 +41,7 @@ pub struct ComparisonTask {
     /// Nodes that only the right run has get IDs after the left's last.
     own: Vec<NodeId>,
     there: Vec<NodeId>,
-    words: Words,
+    words: LabelInterner,
     lanes: [Vec<Vec<EventId>>; 2],
     twins: Vec<Option<EventId>>,
     stage: Stage,
@@ -56,9 +56,9 @@ enum Stage {
     /// Pairing the common prefix of a node's events, from position `at`. `node` is an index in the right run.
     Prefix { node: usize, at: usize },
     /// Hashing a node's remaining events into buckets, from position `at`.
-    Heaps { node: usize, at: usize, heaps: Vec<[Acts; 2]> },
+    Heaps { node: usize, at: usize, heaps: Vec<[KeyedEvents; 2]> },
     /// Pairing the events in a node's buckets, last bucket first.
-    Pairs { node: usize, heaps: Vec<[Acts; 2]> },
+    Pairs { node: usize, heaps: Vec<[KeyedEvents; 2]> },
     /// Comparing the causes of paired events, starting at this event of the left run.
     Causes(usize),
 }
@@ -74,7 +74,7 @@ impl ComparisonTask {
         Self {
             own: NodeId::first(left.nodes()).collect(),
             there: NodeId::first(right.nodes()).map(place).collect(),
-            words: Words::of(left, right),
+            words: LabelInterner::of(left, right),
             lanes: [left, right].map(|trace| vec![Vec::new(); trace.nodes()]),
             twins: vec![None; left.len()],
             stage: Stage::Lanes(0),
@@ -148,7 +148,7 @@ impl ComparisonTask {
         &mut self,
         [left, right]: [&Trace; 2],
         (node, at): (usize, usize),
-        mut heaps: Vec<[Acts; 2]>,
+        mut heaps: Vec<[KeyedEvents; 2]>,
         room: usize,
     ) -> (usize, Stage) {
         let Some(lanes) = self.lanes(node) else { return (1, Stage::Causes(0)) };
@@ -169,7 +169,7 @@ impl ComparisonTask {
         (to - at, next)
     }
 
-    fn pair_heap(&mut self, node: usize, mut heaps: Vec<[Acts; 2]>) -> (usize, Stage) {
+    fn pair_heap(&mut self, node: usize, mut heaps: Vec<[KeyedEvents; 2]>) -> (usize, Stage) {
         let Some([mut ours, mut theirs]) = heaps.pop() else {
             return (1, Stage::Prefix { node: node + 1, at: 0 });
         };

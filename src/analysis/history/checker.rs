@@ -8,7 +8,7 @@ use std::sync::Arc;
 use super::isolation::narrower_orders;
 use super::search::MAX_STEPS;
 use super::solver::{MAX_SMALL, Outcome, Solver};
-use super::texts::Texts;
+use super::texts::ValueHashes;
 use super::{Action, Anomaly, Budget, Doubt, History, Level, Line, Value, Verdict, Witness};
 
 /// A consistency checker for one history, which computes verdicts and counterexamples on demand and caches
@@ -29,7 +29,7 @@ use super::{Action, Anomaly, Budget, Doubt, History, Level, Line, Value, Verdict
 /// ```
 pub struct Checker<'h> {
     history: &'h History,
-    texts: Texts,
+    texts: ValueHashes,
     initial: Value,
     by_key: Vec<Vec<usize>>,
     /// The cached verdicts. They are shared because an implied level reuses the same orderings, which may be
@@ -56,7 +56,7 @@ impl<'h> Checker<'h> {
         let has_appends = history.operations.iter().any(|it| matches!(it.action, Action::Append(_)));
         Self {
             history,
-            texts: Texts::of(&history.values, has_appends),
+            texts: ValueHashes::of(&history.values, has_appends),
             initial: history.initial().0,
             by_key,
             verdicts: BTreeMap::new(),

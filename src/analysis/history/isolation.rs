@@ -10,8 +10,8 @@ use std::collections::BTreeMap;
 use lightcone_engine::base::Sort;
 
 use super::constraints::Item;
-use super::search::{Found, MAX_STEPS, search};
-use super::solver::{BUILD_COST, MAX_SMALL, Outcome, Part, Piece, Solver, few_steps, in_rounds};
+use super::search::{SearchOutcome, MAX_STEPS, search};
+use super::solver::{BUILD_COST, MAX_SMALL, Outcome, KeyHistory, Subproblem, Solver, few_steps, in_rounds};
 use super::transactions::{self, Precedence, Transaction};
 use super::{Budget, Level, Line, Value, anomalies, forced};
 
@@ -27,7 +27,7 @@ struct Problem<'a> {
     items: Vec<Item>,
 }
 
-impl Piece for Problem<'_> {
+impl Subproblem for Problem<'_> {
     fn size(&self) -> usize {
         self.items.len()
     }
@@ -171,11 +171,11 @@ impl Solver<'_> {
     /// Returns the operations of a key that violates `level` on its own, if a short search finds one. This is
     /// much faster than searching all keys together.
     fn broken_key(&self, level: Level, kept: &[bool], budget: &mut Budget<'_>) -> Option<Vec<usize>> {
-        let is_refuted = |part: &&Part| {
+        let is_refuted = |part: &&KeyHistory| {
             let own = transactions::group(&part.operations, &part.kept);
-            self.search(&own, level, Precedence::None, 1, few_steps(own.len()), budget) == Found::Nothing
+            self.search(&own, level, Precedence::None, 1, few_steps(own.len()), budget) == SearchOutcome::Nothing
         };
-        self.parts(self.operations, kept).iter().find(is_refuted).map(Part::suspects)
+        self.parts(self.operations, kept).iter().find(is_refuted).map(KeyHistory::suspects)
     }
 
     /// Looks for a stale read, treating each operation as lasting for its whole transaction.
@@ -221,7 +221,7 @@ impl Solver<'_> {
                 Ok(items) => {
                     let found =
                         self.search_items(&items, keys, MAX_STEPS.min(10 * few_steps(all.len())), budget);
-                    return if let Found::Order(order) = found {
+                    return if let SearchOutcome::Order(order) = found {
                         Some(Line { client: None, order })
                     } else {
                         None
@@ -255,13 +255,13 @@ impl Solver<'_> {
         keys: usize,
         max_steps: usize,
         budget: &mut Budget<'_>,
-    ) -> Found {
+    ) -> SearchOutcome {
         if budget.is_spent() {
-            return Found::Undecided;
+            return SearchOutcome::Undecided;
         }
         match self.forced_items(all, level, order, keys, budget) {
             Ok(items) => self.search_items(&items, keys, max_steps, budget),
-            Err(_) => Found::Nothing,
+            Err(_) => SearchOutcome::Nothing,
         }
     }
 
@@ -302,7 +302,7 @@ impl Solver<'_> {
         keys: usize,
         max_steps: usize,
         budget: &mut Budget<'_>,
-    ) -> Found {
+    ) -> SearchOutcome {
         let initial = [vec![self.initial; keys], vec![Value::NOTHING; keys]].concat();
         search(items, self.texts, &initial, max_steps, budget)
     }

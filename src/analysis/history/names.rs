@@ -12,7 +12,7 @@
 use std::collections::BTreeSet;
 
 use super::excerpt::Excerpt;
-use super::search::Found;
+use super::search::SearchOutcome;
 use super::solver::{Outcome, Solver};
 use super::transactions::{self, Precedence, Transaction};
 use super::{Action, Anomaly, Budget, ELEMENT, Level, Value, anomalies, forced};
@@ -92,7 +92,7 @@ impl Solver<'_> {
             }
         }
         forced::add_edges(&mut items, keys, self.history, self.initial, budget).is_err()
-            || self.search_items(&items, keys, MAX_STEPS, budget) == Found::Nothing
+            || self.search_items(&items, keys, MAX_STEPS, budget) == SearchOutcome::Nothing
     }
 
     /// Returns whether two reads of a list diverge, with one of the diverging elements missing from the other

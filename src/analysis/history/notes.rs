@@ -32,7 +32,7 @@ impl History {
             ends.extend(note.to.map(|to| (to, event(note.ended), place, true)));
         }
         ends.order();
-        let (mut history, mut spelling) = (Self::default(), Spelling::of(&notes));
+        let (mut history, mut spelling) = (Self::default(), ValueEncoder::of(&notes));
         let mut called: Vec<Option<usize>> = vec![None; notes.len()];
         for (instant, &(at, event, place, is_answer)) in (0..).zip(&ends) {
             history.moments.push(Moment { at, event: Some(event).filter(|event| event.0 < u32::MAX) });
@@ -53,7 +53,7 @@ impl History {
         history
     }
 
-    fn action<'t>(&mut self, note: &Note<'t>, spelling: &mut Spelling<'t>) -> Option<Action> {
+    fn action<'t>(&mut self, note: &Note<'t>, spelling: &mut ValueEncoder<'t>) -> Option<Action> {
         let mut value = |json: &Json| self.value(&spelling.text(note, json));
         Some(match (note.kind, &values(note)[..]) {
             (NoteKind::Read, [found]) if note.to.is_some() => Action::Read(value(found)),
@@ -97,7 +97,7 @@ fn values(note: &Note<'_>) -> Vec<Json> {
 /// A list is encoded as its elements, each followed by [`ELEMENT`]. A string has no quotes unless it would
 /// collide with another value.
 #[derive(Default)]
-struct Spelling<'t> {
+struct ValueEncoder<'t> {
     wholes: Names,
     elements: Names,
     /// The keys that are appended to. `lists` has the keys that ever hold a list.
@@ -108,7 +108,7 @@ struct Spelling<'t> {
     is_empty_a_value: bool,
 }
 
-impl<'t> Spelling<'t> {
+impl<'t> ValueEncoder<'t> {
     fn of(notes: &[Note<'t>]) -> Self {
         let mut spelling = Self::default();
         let (mut finds_nothing, mut writes_empty) = (false, false);

@@ -18,7 +18,7 @@ mod demand;
 use std::collections::BTreeMap;
 
 use super::constraints::{Item, Step};
-use super::texts::{Content, Texts};
+use super::texts::{Content, ValueHashes};
 use super::{Action, Budget, Value};
 use demand::Demand;
 
@@ -41,7 +41,7 @@ const READY_COST: usize = 4;
 
 /// The result of a search for a valid ordering.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Found {
+pub(super) enum SearchOutcome {
     /// A valid ordering, as a list of operation indices.
     Order(Vec<usize>),
     /// There is no valid order.
@@ -60,7 +60,7 @@ struct Frame {
 
 struct Search<'a> {
     items: &'a [Item],
-    texts: &'a Texts,
+    texts: &'a ValueHashes,
     /// The current value of each key.
     held: Vec<Content>,
     demand: Demand<'a>,
@@ -100,16 +100,16 @@ struct Search<'a> {
 /// of each key.
 pub(super) fn search(
     items: &[Item],
-    texts: &Texts,
+    texts: &ValueHashes,
     initial: &[Value],
     max_steps: usize,
     budget: &mut Budget<'_>,
-) -> Found {
+) -> SearchOutcome {
     let setup = items.iter().map(|item| ITEM_COST + item.then.len() + item.steps.len()).sum::<usize>();
     if !budget.spend(setup + initial.len()) {
-        return Found::Undecided;
+        return SearchOutcome::Undecided;
     }
-    let Some(demand) = Demand::of(items, initial.len(), texts, budget) else { return Found::Undecided };
+    let Some(demand) = Demand::of(items, initial.len(), texts, budget) else { return SearchOutcome::Undecided };
     let mut search = Search::new(items, texts, initial, demand);
     let found = search.run(max_steps, budget);
     budget.spend(search.work);
@@ -117,7 +117,7 @@ pub(super) fn search(
 }
 
 impl<'a> Search<'a> {
-    fn new(items: &'a [Item], texts: &'a Texts, initial: &[Value], demand: Demand<'a>) -> Self {
+    fn new(items: &'a [Item], texts: &'a ValueHashes, initial: &[Value], demand: Demand<'a>) -> Self {
         let count = items.len();
         let mut waits = vec![0; count];
         items.iter().flat_map(|item| &item.then).for_each(|&after| waits[after as usize] += 1);
@@ -165,14 +165,14 @@ impl<'a> Search<'a> {
         search
     }
 
-    fn run(&mut self, max_steps: usize, budget: &mut Budget<'_>) -> Found {
+    fn run(&mut self, max_steps: usize, budget: &mut Budget<'_>) -> SearchOutcome {
         let (mut frames, mut choices, mut steps) = (Vec::new(), Vec::new(), 0);
         self.settle();
         if self.open == 0 {
             return self.finish();
         }
         if !(0..).zip(&self.held).all(|(key, &held)| self.demand.is_satisfiable(key, held)) {
-            return Found::Nothing;
+            return SearchOutcome::Nothing;
         }
         frames.push(self.choose(&mut choices));
         while let Some(&Frame { done, choices: first }) = frames.last() {
@@ -184,7 +184,7 @@ impl<'a> Search<'a> {
             steps += 1;
             let has_budget = budget.spend(STEP_COST + std::mem::take(&mut self.work));
             if steps > max_steps || !has_budget || choices.len() + self.items.len() > MAX_CHOICES {
-                return Found::Undecided;
+                return SearchOutcome::Undecided;
             }
             let Some(item) = choices.pop() else { continue };
             if !self.take(item) || !self.is_alive(item) {
@@ -198,18 +198,18 @@ impl<'a> Search<'a> {
                 frames.push(self.choose(&mut choices));
             }
         }
-        Found::Nothing
+        SearchOutcome::Nothing
     }
 
     /// Completes the ordering once no reads remain, by applying the other mandatory items. Fails only if
     /// their constraints form a cycle.
-    fn finish(&mut self) -> Found {
+    fn finish(&mut self) -> SearchOutcome {
         self.take_all(|_, _| true);
         let done = || self.done.iter().map(|&item| &self.items[item as usize]);
         let mandatory = self.items.iter().filter(|item| !item.is_free).count();
         match done().filter(|item| !item.is_free).count() == mandatory {
-            true => Found::Order(done().flat_map(|item| &item.operations).copied().collect()),
-            false => Found::Nothing,
+            true => SearchOutcome::Order(done().flat_map(|item| &item.operations).copied().collect()),
+            false => SearchOutcome::Nothing,
         }
     }
 

@@ -7,9 +7,9 @@
 use lightcone_engine::base::Sort;
 
 use super::constraints::{Builder, Item};
-use super::search::{Found, search};
+use super::search::{SearchOutcome, search};
 use super::stale::Register;
-use super::texts::Texts;
+use super::texts::ValueHashes;
 use super::{Budget, Doubt, History, Level, Line, Operation, Value};
 
 /// The maximum number of operations for which a history is searched and shrunk as a whole, without narrowing
@@ -44,12 +44,12 @@ pub(super) struct Solver<'a> {
     /// The operations to check, taken from the history and possibly regrouped into different transactions.
     pub(super) operations: &'a [Operation],
     pub(super) by_key: &'a [Vec<usize>],
-    pub(super) texts: &'a Texts,
+    pub(super) texts: &'a ValueHashes,
     pub(super) initial: Value,
 }
 
 /// A part of a history that can be searched independently.
-pub(super) trait Piece {
+pub(super) trait Subproblem {
     /// Returns the approximate number of items to order.
     fn size(&self) -> usize;
 
@@ -58,19 +58,19 @@ pub(super) trait Piece {
 }
 
 /// The operations on one key, as a separate history whose only key is 0.
-pub(super) struct Part {
+pub(super) struct KeyHistory {
     places: Vec<usize>,
     pub(super) operations: Vec<Operation>,
     pub(super) kept: Vec<bool>,
 }
 
-impl Part {
+impl KeyHistory {
     fn in_history(&self, own: Vec<usize>) -> Vec<usize> {
         own.into_iter().map(|it| self.places[it]).collect()
     }
 }
 
-impl Piece for Part {
+impl Subproblem for KeyHistory {
     fn size(&self) -> usize {
         self.places.len()
     }
@@ -107,13 +107,13 @@ impl Solver<'_> {
     }
 
     /// Splits the operations by key, skipping keys that have no operation selected by `kept`.
-    pub(super) fn parts(&self, operations: &[Operation], kept: &[bool]) -> Vec<Part> {
+    pub(super) fn parts(&self, operations: &[Operation], kept: &[bool]) -> Vec<KeyHistory> {
         let part = |places: &Vec<usize>| {
             let mut places = places.clone();
             if !places.is_sorted_by_key(|&it| operations[it].call) {
                 places.order_by_key(|&it| operations[it].call);
             }
-            Part {
+            KeyHistory {
                 operations: places.iter().map(|&it| Operation { key: 0, ..operations[it] }).collect(),
                 kept: places.iter().map(|&it| kept[it]).collect(),
                 places,
@@ -122,7 +122,7 @@ impl Solver<'_> {
         self.by_key.iter().filter(|places| places.iter().any(|&it| kept[it])).map(part).collect()
     }
 
-    pub(super) fn stale_read(&self, parts: &[Part], budget: &mut Budget<'_>) -> Option<Vec<usize>> {
+    pub(super) fn stale_read(&self, parts: &[KeyHistory], budget: &mut Budget<'_>) -> Option<Vec<usize>> {
         let Self { history, texts, initial, .. } = *self;
         parts.iter().find_map(|part| {
             let register =
@@ -132,9 +132,9 @@ impl Solver<'_> {
     }
 
     /// Searches the items of one key, and converts the resulting ordering to the history's operation indices.
-    fn search_key(&self, part: &Part, items: &[Item], max_steps: usize, budget: &mut Budget<'_>) -> Found {
+    fn search_key(&self, part: &KeyHistory, items: &[Item], max_steps: usize, budget: &mut Budget<'_>) -> SearchOutcome {
         match search(items, self.texts, &[self.initial], max_steps, budget) {
-            Found::Order(order) => Found::Order(part.in_history(order)),
+            SearchOutcome::Order(order) => SearchOutcome::Order(part.in_history(order)),
             other => other,
         }
     }
@@ -144,7 +144,7 @@ impl Solver<'_> {
         if let Some(stale) = budget.share(2, |budget| self.stale_read(&parts, budget)) {
             return Outcome::Broken(stale);
         }
-        let one_key = |part: &Part, steps, budget: &mut Budget<'_>| {
+        let one_key = |part: &KeyHistory, steps, budget: &mut Budget<'_>| {
             let items = Builder::new(&part.operations, 1, &part.kept).linearizable();
             self.search_key(part, &items, steps, budget)
         };
@@ -173,7 +173,7 @@ impl Solver<'_> {
         let keys = self.by_key.len();
         if keys > 1 {
             // Refuting a single key is much faster than refuting all keys together.
-            let one_key = |part: &Part, steps, budget: &mut Budget<'_>| {
+            let one_key = |part: &KeyHistory, steps, budget: &mut Budget<'_>| {
                 let items = Builder::new(&part.operations, 1, &part.kept).sequential();
                 self.search_key(part, &items, steps, budget)
             };
@@ -208,9 +208,9 @@ impl Solver<'_> {
         for client in builder.readers() {
             budget.spend(kept.len() * BUILD_COST);
             match search(&builder.for_one(level, client), self.texts, &initial, max_steps, budget) {
-                Found::Nothing => return Outcome::Broken(Vec::new()),
-                Found::Undecided => return Outcome::Undecided(Doubt::Limit),
-                Found::Order(mut order) => {
+                SearchOutcome::Nothing => return Outcome::Broken(Vec::new()),
+                SearchOutcome::Undecided => return Outcome::Undecided(Doubt::Limit),
+                SearchOutcome::Order(mut order) => {
                     // Other clients' reads only carry causal dependencies, and their values need not fit this
                     // ordering.
                     let all = self.operations;
@@ -246,21 +246,21 @@ impl Solver<'_> {
     }
 }
 
-fn for_all(found: Found) -> Outcome {
+fn for_all(found: SearchOutcome) -> Outcome {
     match found {
-        Found::Order(order) => Outcome::Kept(vec![Line { client: None, order }]),
-        Found::Nothing => Outcome::Broken(Vec::new()),
-        Found::Undecided => Outcome::Undecided(Doubt::Limit),
+        SearchOutcome::Order(order) => Outcome::Kept(vec![Line { client: None, order }]),
+        SearchOutcome::Nothing => Outcome::Broken(Vec::new()),
+        SearchOutcome::Undecided => Outcome::Undecided(Doubt::Limit),
     }
 }
 
 /// Searches all pieces in rounds with a growing step limit, so that a hard piece does not delay finding an
 /// obvious violation in another.
-pub(super) fn in_rounds<P: Piece>(
+pub(super) fn in_rounds<P: Subproblem>(
     pieces: &[P],
     max_steps: usize,
     budget: &mut Budget<'_>,
-    search: impl Fn(&P, usize, &mut Budget<'_>) -> Found,
+    search: impl Fn(&P, usize, &mut Budget<'_>) -> SearchOutcome,
 ) -> Outcome {
     let (mut open, mut lines): (Vec<&P>, _) = (pieces.iter().collect(), Vec::new());
     let (mut factor, mut is_complete) = (1_usize, true);
@@ -270,11 +270,11 @@ pub(super) fn in_rounds<P: Piece>(
             let steps = few_steps(piece.size()).saturating_mul(factor);
             let steps = if is_alone { max_steps } else { steps.min(max_steps) };
             match search(piece, steps, budget) {
-                Found::Order(order) => lines.push(Line { client: None, order }),
-                Found::Nothing => return Outcome::Broken(piece.suspects()),
-                Found::Undecided if budget.is_spent() => return Outcome::Undecided(Doubt::Limit),
-                Found::Undecided if steps == max_steps => is_complete = false,
-                Found::Undecided => open.push(piece),
+                SearchOutcome::Order(order) => lines.push(Line { client: None, order }),
+                SearchOutcome::Nothing => return Outcome::Broken(piece.suspects()),
+                SearchOutcome::Undecided if budget.is_spent() => return Outcome::Undecided(Doubt::Limit),
+                SearchOutcome::Undecided if steps == max_steps => is_complete = false,
+                SearchOutcome::Undecided => open.push(piece),
             }
         }
         factor = factor.saturating_mul(GROWTH);

@@ -6,7 +6,7 @@
 use lightcone_engine::base::Sort;
 use std::collections::BTreeMap;
 
-use super::texts::Texts;
+use super::texts::ValueHashes;
 use super::{Action, Budget, History, Operation, Value};
 
 /// The number of recently completed operations with which each read is compared.
@@ -18,7 +18,7 @@ const OPERATION_COST: usize = 60;
 /// The operations on one key, sorted by call time.
 pub(super) struct Register<'a> {
     pub(super) history: &'a History,
-    pub(super) texts: &'a Texts,
+    pub(super) texts: &'a ValueHashes,
     pub(super) initial: Value,
     pub(super) operations: &'a [Operation],
     /// Whether each operation is in the subset being checked. An excluded one is treated as unanswered.

@@ -35,7 +35,7 @@ impl Content {
 
 /// The precomputed hashes of all values in a history.
 #[derive(Clone, Debug)]
-pub(super) struct Texts {
+pub(super) struct ValueHashes {
     contents: Vec<Content>,
     /// `BASE` to the power of each value's length.
     powers: Vec<u64>,
@@ -44,7 +44,7 @@ pub(super) struct Texts {
     beginnings: Option<Vec<Vec<u32>>>,
 }
 
-impl Texts {
+impl ValueHashes {
     /// Hashes `values`. If `joined` is set, the history has appends, and all prefixes are hashed too.
     pub(super) fn of(values: &[String], joined: bool) -> Self {
         let (mut contents, mut powers, mut beginnings) = (Vec::new(), Vec::new(), Vec::new());

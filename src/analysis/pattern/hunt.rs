@@ -7,11 +7,11 @@
 use lightcone_engine::base::{EventId, MessageId, NodeId, Sort};
 use lightcone_engine::sim::{EventKind, MessageState, Trace};
 
-use super::{Matches, Pattern, Role, What};
+use super::{Matches, Pattern, Role, EventMatcher};
 use crate::Causality;
 
 /// The state of a backtracking search for a pattern.
-pub(super) struct Hunt<'a> {
+pub(super) struct PatternSearch<'a> {
     pattern: &'a Pattern,
     trace: &'a Trace,
     causality: &'a Causality,
@@ -26,7 +26,7 @@ pub(super) struct Hunt<'a> {
 /// A trace event that might match a role, with the message involved, if any.
 type Candidate = (EventId, Option<MessageId>);
 
-impl<'a> Hunt<'a> {
+impl<'a> PatternSearch<'a> {
     pub(super) fn new(pattern: &'a Pattern, trace: &'a Trace, causality: &'a Causality) -> Self {
         let mut sent: Vec<(EventId, MessageId)> =
             trace.message_ids().filter_map(|message| Some((trace.sent(message)?, message))).collect();
@@ -112,9 +112,9 @@ impl<'a> Hunt<'a> {
 
     /// Binds a pattern message to a trace message, and its lanes to that message's nodes. Returns `false` on
     /// a conflict.
-    fn give_message(&mut self, what: What, message: Option<MessageId>) -> bool {
-        let (What::Send(own) | What::Receive(own), Some(message)) = (what, message) else {
-            return !matches!(what, What::Send(_) | What::Receive(_));
+    fn give_message(&mut self, what: EventMatcher, message: Option<MessageId>) -> bool {
+        let (EventMatcher::Send(own) | EventMatcher::Receive(own), Some(message)) = (what, message) else {
+            return !matches!(what, EventMatcher::Send(_) | EventMatcher::Receive(_));
         };
         if self.messages[own].is_some() {
             return self.messages[own] == Some(message);
@@ -136,8 +136,8 @@ impl<'a> Hunt<'a> {
     fn is_like(&self, role: usize, event: EventId) -> bool {
         let Role { what, text, .. } = &self.pattern.roles[role];
         let is_kind = match what {
-            What::Kind(kind) => self.trace.kind(event) == *kind,
-            What::Any | What::Send(_) | What::Receive(_) => true,
+            EventMatcher::Kind(kind) => self.trace.kind(event) == *kind,
+            EventMatcher::Any | EventMatcher::Send(_) | EventMatcher::Receive(_) => true,
         };
         let stands = |(other, known): (usize, &Option<EventId>)| {
             known.is_none_or(|known| self.pattern.fits(role, other, self.causality.relation(event, known)))
@@ -151,11 +151,11 @@ impl<'a> Hunt<'a> {
     fn candidates(&self, role: usize) -> Vec<Candidate> {
         let Role { lane, what, .. } = &self.pattern.roles[role];
         let known = match what {
-            What::Send(own) | What::Receive(own) => self.messages[*own],
-            What::Any | What::Kind(_) => None,
+            EventMatcher::Send(own) | EventMatcher::Receive(own) => self.messages[*own],
+            EventMatcher::Any | EventMatcher::Kind(_) => None,
         };
         match (known, what) {
-            (Some(message), What::Send(_)) => {
+            (Some(message), EventMatcher::Send(_)) => {
                 self.trace.sent(message).into_iter().map(|event| (event, Some(message))).collect()
             }
             (Some(message), _) => {
@@ -195,17 +195,17 @@ impl<'a> Hunt<'a> {
     /// otherwise the event alone.
     fn by_message(&self, event: EventId, role: &Role) -> Vec<Candidate> {
         match role.what {
-            What::Any | What::Kind(_) => vec![(event, None)],
-            What::Send(_) => {
+            EventMatcher::Any | EventMatcher::Kind(_) => vec![(event, None)],
+            EventMatcher::Send(_) => {
                 let from = self.sent.partition_point(|(other, _)| *other < event);
                 let own = self.sent[from..].iter().take_while(|(other, _)| *other == event);
                 own.map(|(_, message)| (event, Some(*message))).collect()
             }
-            What::Receive(_) if self.trace.kind(event) == EventKind::Receive => {
+            EventMatcher::Receive(_) if self.trace.kind(event) == EventKind::Receive => {
                 let all = self.trace.message(event).into_iter().chain(self.trace.more_received(event));
                 all.map(|message| (event, Some(message))).collect()
             }
-            What::Receive(_) => Vec::new(),
+            EventMatcher::Receive(_) => Vec::new(),
         }
     }
 }

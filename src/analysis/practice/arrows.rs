@@ -4,7 +4,7 @@ use lightcone_words::{say, translated};
 
 use super::figure::Figure;
 use super::stamps::Clock;
-use super::{Marking, Mistake, Row, Slip};
+use super::{GradeResult, Mistake, Row, MistakeKind};
 
 /// Returns whether the figure makes a good problem: every message changes a vector, and one raises several
 /// entries, so that its sender is not obvious.
@@ -19,7 +19,7 @@ pub(super) fn has_trap(figure: &Figure) -> bool {
 
 /// Grades the drawn messages. If each vector follows from the given vectors of its direct causes, then by
 /// induction the messages explain them all.
-pub(super) fn mark(figure: &Figure, drawn: &[(usize, usize)]) -> Marking {
+pub(super) fn mark(figure: &Figure, drawn: &[(usize, usize)]) -> GradeResult {
     if drawn.is_empty() {
         return Mistake::unfinished(translated!("practice.arrows.unfinished"));
     }
@@ -36,12 +36,12 @@ pub(super) fn mark(figure: &Figure, drawn: &[(usize, usize)]) -> Marking {
                 .is_some_and(|real| figure.lane(real) != figure.lane(send) && figure.before(send, real))
         };
         let (slip, says) = match send {
-            None => (Slip::Other, say!("practice.arrows.missing", event, lane)),
+            None => (MistakeKind::Other, say!("practice.arrows.missing", event, lane)),
             Some(send) if is_hearsay(send) => {
-                (Slip::Hearsay, say!("practice.arrows.hearsay", event, lane, send = figure.name(send)))
+                (MistakeKind::Hearsay, say!("practice.arrows.hearsay", event, lane, send = figure.name(send)))
             }
             Some(_) => (
-                Slip::Other,
+                MistakeKind::Other,
                 say!("practice.arrows.wrong", event, lane, got = got[entry], given = given[entry]),
             ),
         };

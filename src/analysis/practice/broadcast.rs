@@ -4,7 +4,7 @@
 use lightcone_words::{say, translated};
 
 use super::figure::Figure;
-use super::{Marking, Order, Slip, Task, delivery};
+use super::{GradeResult, Order, MistakeKind, Task, delivery};
 use crate::lettered::Run;
 
 /// Returns the first `(send, lane)` for which the lane does not receive the message exactly once. The
@@ -29,18 +29,18 @@ pub(super) fn task(figure: &Figure) -> Result<Task, String> {
     }
 }
 
-pub(super) fn mark(figure: &Figure, holds: [Option<bool>; 3], pair: &[usize]) -> Marking {
+pub(super) fn mark(figure: &Figure, holds: [Option<bool>; 3], pair: &[usize]) -> GradeResult {
     let Err(mut mistake) = delivery::mark(figure, holds, pair) else { return Ok(()) };
     let mut messages = figure.run.messages.clone();
     messages.retain(|message| figure.lane(message.from) != figure.lane(message.to));
     let without_own = Run { messages, ..figure.run.clone() };
     let mut verdicts = Order::ALL.into_iter().zip(holds);
-    if mistake.slip != Slip::Unfinished
+    if mistake.slip != MistakeKind::Unfinished
         && let Some((order, Some(true))) =
             verdicts.find(|(order, holds)| Some(order.violations(figure).is_empty()) != *holds)
         && order.violations(&Figure::of(&without_own)).is_empty()
     {
-        mistake.slip = Slip::OwnCopy;
+        mistake.slip = MistakeKind::OwnCopy;
         mistake.says = [&mistake.says, translated!("practice.broadcast.own-copy")].join(" ");
     }
     Err(mistake)

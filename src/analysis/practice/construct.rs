@@ -4,7 +4,7 @@ use lightcone_words::{say, translated};
 
 use super::builder::Builder;
 use super::figure::{Figure, events_on, id};
-use super::{Kind, Marking, Mistake, Order, Slip, delivery, is_misleading};
+use super::{Kind, GradeResult, Mistake, Order, MistakeKind, delivery, is_misleading};
 use crate::lettered::Run;
 
 /// A property that the learner's drawn run must have.
@@ -166,7 +166,7 @@ impl Property {
         found.unwrap_or_default()
     }
 
-    pub(super) fn mark(self, figure: &Figure) -> Marking {
+    pub(super) fn mark(self, figure: &Figure) -> GradeResult {
         if figure.run.events.is_empty() {
             return Mistake::unfinished(translated!("practice.construct.unfinished"));
         }
@@ -199,7 +199,7 @@ impl Property {
                     event = figure.name(one),
                     pivot = figure.name(other)
                 );
-                Err(Mistake::new(Slip::FurtherLeft, says, &[one, other], &[]))
+                Err(Mistake::new(MistakeKind::FurtherLeft, says, &[one, other], &[]))
             }
             Self::FifoNotCausal => {
                 Order::Fifo.mark(figure, true).and_then(|()| Order::Causal.mark(figure, false))
@@ -213,8 +213,8 @@ impl Property {
     }
 }
 
-fn require(holds: bool, otherwise: &str) -> Marking {
-    if holds { Ok(()) } else { Err(Mistake::new(Slip::Other, otherwise.to_owned(), &[], &[])) }
+fn require(holds: bool, otherwise: &str) -> GradeResult {
+    if holds { Ok(()) } else { Err(Mistake::new(MistakeKind::Other, otherwise.to_owned(), &[], &[])) }
 }
 
 fn is_relayed(figure: &Figure, (first, second): (usize, usize)) -> bool {
@@ -239,7 +239,7 @@ fn bystander(figure: &Figure) -> Option<[usize; 3]> {
     })
 }
 
-fn mark_concurrent(figure: &Figure) -> Marking {
+fn mark_concurrent(figure: &Figure) -> GradeResult {
     let messages = &figure.run.messages;
     require(!messages.is_empty(), translated!("practice.construct.no-message"))?;
     if bystander(figure).is_some() {
@@ -257,10 +257,10 @@ fn mark_concurrent(figure: &Figure) -> Marking {
         end = figure.name(end),
         path = figure.path(&chain)
     );
-    Err(Mistake::new(Slip::MissedChain, says, &[third], &chain))
+    Err(Mistake::new(MistakeKind::MissedChain, says, &[third], &chain))
 }
 
-fn mark_vector(figure: &Figure) -> Marking {
+fn mark_vector(figure: &Figure) -> GradeResult {
     require(figure.lanes().len() == VECTOR.len(), translated!("practice.construct.vector.lanes"))?;
     let vector = |event| figure.causality.vector(id(event));
     let distance =
@@ -274,10 +274,10 @@ fn mark_vector(figure: &Figure) -> Marking {
         event = figure.name(nearest),
         vector = super::wording::stamp(&vector(nearest))
     );
-    Err(Mistake::new(Slip::Other, says, &[nearest], &[]))
+    Err(Mistake::new(MistakeKind::Other, says, &[nearest], &[]))
 }
 
-fn mark_wide_past(figure: &Figure) -> Marking {
+fn mark_wide_past(figure: &Figure) -> GradeResult {
     let past = |event| figure.causality.past_count(id(event));
     let stamped = figure.events().filter(|&event| figure.causality.lamport(id(event)) == WIDE_STAMP);
     match stamped.max_by_key(|&event| past(event)) {
@@ -285,12 +285,12 @@ fn mark_wide_past(figure: &Figure) -> Marking {
         Some(best) if past(best) >= WIDE_PAST => Ok(()),
         Some(best) => {
             let says = say!("practice.construct.wide-past.missed", event = figure.name(best), n = past(best));
-            Err(Mistake::new(Slip::Other, says, &[best], &[]))
+            Err(Mistake::new(MistakeKind::Other, says, &[best], &[]))
         }
     }
 }
 
-fn mark_total_not_causal(figure: &Figure) -> Marking {
+fn mark_total_not_causal(figure: &Figure) -> GradeResult {
     Order::Fifo.mark(figure, true)?;
     Order::Total.mark(figure, true)?;
     Order::Causal.mark(figure, false)?;

@@ -5,7 +5,7 @@ use lightcone_engine::sim::Trace;
 use lightcone_words::{say, translated};
 
 use super::figure::{Figure, events_on, id};
-use super::{Marking, Mistake, Size, Slip, Task};
+use super::{GradeResult, Mistake, Size, MistakeKind, Task};
 use crate::lettered::Run;
 use crate::{Causality, Frontier};
 
@@ -53,7 +53,7 @@ pub(super) fn has_trap(figure: &Figure, given: &[usize], is_consistent: bool, si
         && (is_consistent || size == Size::Small || without_orphans != right)
 }
 
-pub(super) fn mark(figure: &Figure, given: &[usize], verdict: Option<bool>, counts: &[usize]) -> Marking {
+pub(super) fn mark(figure: &Figure, given: &[usize], verdict: Option<bool>, counts: &[usize]) -> GradeResult {
     let Some(is_consistent) = verdict else {
         return Mistake::unfinished(translated!("practice.cut.unjudged"));
     };
@@ -77,25 +77,25 @@ pub fn mark_verdict(
     cut: &Frontier,
     is_consistent: bool,
     name: &dyn Fn([EventId; 2]) -> String,
-) -> Marking {
+) -> GradeResult {
     Err(match (is_consistent, cut.breach(trace, causality), in_flight(trace, cut)) {
         (true, Some(breach), _) => {
             let ends = [breach.sent, breach.received];
             let says = say!("practice.cut.orphan", message = name(ends));
-            Mistake::new(Slip::Orphan, says, &ends.map(EventId::index), &[])
+            Mistake::new(MistakeKind::Orphan, says, &ends.map(EventId::index), &[])
         }
         (false, None, Some(ends)) => {
             let says = say!("practice.cut.in-flight", message = name(ends));
-            Mistake::new(Slip::InFlight, says, &[], &ends.map(EventId::index))
+            Mistake::new(MistakeKind::InFlight, says, &[], &ends.map(EventId::index))
         }
         (false, None, None) => {
-            Mistake::new(Slip::Other, translated!("practice.cut.uncrossed").to_owned(), &[], &[])
+            Mistake::new(MistakeKind::Other, translated!("practice.cut.uncrossed").to_owned(), &[], &[])
         }
         _ => return Ok(()),
     })
 }
 
-fn mark_moved(figure: &Figure, given: &[usize], counts: &[usize]) -> Marking {
+fn mark_moved(figure: &Figure, given: &[usize], counts: &[usize]) -> GradeResult {
     let first_between = |inner: &[usize], outer: &[usize]| {
         let (inner, outer) = (frontier(inner), frontier(outer));
         figure.events().find(|&event| {
@@ -104,7 +104,7 @@ fn mark_moved(figure: &Figure, given: &[usize], counts: &[usize]) -> Marking {
     };
     if let Some(added) = first_between(given, counts) {
         return Err(Mistake::new(
-            Slip::Other,
+            MistakeKind::Other,
             say!("practice.cut.forward", event = figure.name(added)),
             &[added],
             &[],
@@ -113,8 +113,8 @@ fn mark_moved(figure: &Figure, given: &[usize], counts: &[usize]) -> Marking {
     if let Some(breach) = frontier(counts).breach(&figure.trace, &figure.causality) {
         let ends = [breach.sent.index(), breach.received.index()];
         let [send, receive] = ends.map(|event| figure.name(event));
-        return Err(Mistake::new(Slip::Orphan, say!("practice.cut.still-orphan", send, receive), &ends, &[]));
+        return Err(Mistake::new(MistakeKind::Orphan, say!("practice.cut.still-orphan", send, receive), &ends, &[]));
     }
     let Some(lost) = first_between(counts, &reduced(figure, given)) else { return Ok(()) };
-    Err(Mistake::new(Slip::TooEarly, say!("practice.cut.too-early", event = figure.name(lost)), &[lost], &[]))
+    Err(Mistake::new(MistakeKind::TooEarly, say!("practice.cut.too-early", event = figure.name(lost)), &[lost], &[]))
 }

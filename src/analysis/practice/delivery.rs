@@ -4,7 +4,7 @@
 use lightcone_words::{say, translated};
 
 use super::figure::Figure;
-use super::{Answer, Marking, Mistake, Slip, Task};
+use super::{Answer, GradeResult, Mistake, MistakeKind, Task};
 
 /// A guarantee about the order of delivery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -77,7 +77,7 @@ impl Order {
     }
 
     /// Grades the learner's claim that this guarantee does or does not hold.
-    pub(super) fn mark(self, figure: &Figure, holds: bool) -> Marking {
+    pub(super) fn mark(self, figure: &Figure, holds: bool) -> GradeResult {
         match (holds, self.violations(figure).first()) {
             (true, Some(pair)) => Err(self.why_broken(figure, *pair)),
             (false, None) => Err(self.why_kept(figure)),
@@ -97,13 +97,13 @@ impl Order {
                     second,
                     sender = figure.lane_name(pair.sends[0])
                 );
-                Mistake::new(Slip::Other, says, &pair.events(), &[])
+                Mistake::new(MistakeKind::Other, says, &pair.events(), &[])
             }
             Self::Causal => {
                 let chain = figure.chain(pair.sends[1], pair.sends[0]);
                 let says =
                     say!("practice.delivery.not-causal", lane, first, second, path = figure.path(&chain));
-                Mistake::new(Slip::MissedChain, says, &pair.events(), &chain)
+                Mistake::new(MistakeKind::MissedChain, says, &pair.events(), &chain)
             }
             Self::Total => {
                 let elsewhere = pair.reversed(figure, &pairs(figure)).unwrap_or(pair).receives;
@@ -114,7 +114,7 @@ impl Order {
                     second,
                     other = figure.lane_name(elsewhere[0])
                 );
-                Mistake::new(Slip::Other, says, &pair.events(), &elsewhere)
+                Mistake::new(MistakeKind::Other, says, &pair.events(), &elsewhere)
             }
         }
     }
@@ -123,15 +123,15 @@ impl Order {
         let tempting = pairs(figure).into_iter().find(|pair| self != Self::Total && pair.overtakes(figure));
         let (slip, says) = match (self, tempting.map(|pair| pair.sends.map(|send| figure.name(send)))) {
             (Self::Fifo, Some([first, second])) => {
-                (Slip::Unconstrained, say!("practice.delivery.two-senders", first, second))
+                (MistakeKind::Unconstrained, say!("practice.delivery.two-senders", first, second))
             }
             (Self::Causal, Some([first, second])) => {
-                (Slip::FurtherLeft, say!("practice.delivery.concurrent", first, second))
+                (MistakeKind::FurtherLeft, say!("practice.delivery.concurrent", first, second))
             }
             (Self::Fifo | Self::Causal, None) => {
-                (Slip::Other, translated!("practice.delivery.in-order").to_owned())
+                (MistakeKind::Other, translated!("practice.delivery.in-order").to_owned())
             }
-            (Self::Total, _) => (Slip::Unconstrained, translated!("practice.delivery.is-total").to_owned()),
+            (Self::Total, _) => (MistakeKind::Unconstrained, translated!("practice.delivery.is-total").to_owned()),
         };
         Mistake::new(slip, says, &[], &tempting.map(Pair::events).unwrap_or_default())
     }
@@ -158,7 +158,7 @@ pub(super) fn key(figure: &Figure) -> Answer {
     Answer::Delivery { holds: violations.map(|pairs| Some(pairs.is_empty())), pair }
 }
 
-pub(super) fn mark(figure: &Figure, holds: [Option<bool>; 3], chosen: &[usize]) -> Marking {
+pub(super) fn mark(figure: &Figure, holds: [Option<bool>; 3], chosen: &[usize]) -> GradeResult {
     if holds.contains(&None) {
         return Mistake::unfinished(translated!("practice.delivery.unjudged"));
     }
@@ -176,10 +176,10 @@ pub(super) fn mark(figure: &Figure, holds: [Option<bool>; 3], chosen: &[usize]) 
     let (first, second) = (figure.name(first), figure.name(second));
     Err(match pairs(figure).into_iter().find(is_chosen) {
         Some(pair) => {
-            Mistake::new(Slip::Other, say!("practice.delivery.harmless", first, second), &pair.events(), &[])
+            Mistake::new(MistakeKind::Other, say!("practice.delivery.harmless", first, second), &pair.events(), &[])
         }
         None => {
-            Mistake::new(Slip::Unconstrained, say!("practice.delivery.apart", first, second), chosen, &[])
+            Mistake::new(MistakeKind::Unconstrained, say!("practice.delivery.apart", first, second), chosen, &[])
         }
     })
 }

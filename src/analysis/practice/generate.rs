@@ -70,9 +70,9 @@ impl Shape {
     }
 }
 
-pub(super) struct Dice(Draw);
+pub(super) struct ProblemRng(Draw);
 
-impl Dice {
+impl ProblemRng {
     pub fn below(&mut self, end: usize) -> usize {
         self.0.below(end as u64) as usize
     }
@@ -93,7 +93,7 @@ impl Problem {
     /// platform.
     pub fn generate(kind: Kind, size: Size, seed: u64) -> Self {
         let cause = Cause { from: NodeId(0), to: NodeId(0), nth: 0, copy: 0, hop: 0 };
-        let mut dice = Dice(Chance::new(Seed(seed), kind.id()).draw(size.id(), cause));
+        let mut dice = ProblemRng(Chance::new(Seed(seed), kind.id()).draw(size.id(), cause));
         // Choose the answer before searching. Otherwise, the answers that are easiest to generate would be
         // the most frequent.
         let side = Side::ALL[dice.below(3)];
@@ -163,7 +163,7 @@ fn until<T>(mut attempt: impl FnMut() -> Option<T>) -> T {
     }
 }
 
-fn random_cut(run: &Run, dice: &mut Dice) -> Vec<usize> {
+fn random_cut(run: &Run, dice: &mut ProblemRng) -> Vec<usize> {
     (0..run.lanes.len()).map(|lane| 1 + dice.below(events_on(run, lane).count())).collect()
 }
 
@@ -171,7 +171,7 @@ fn random_cut(run: &Run, dice: &mut Dice) -> Vec<usize> {
 ///
 /// If `is_chained`, the latest receiver sends next and the newest message tends to arrive first. Runs that
 /// violate only causal order are rare otherwise.
-fn random_run(shape: Shape, is_chained: bool, dice: &mut Dice) -> Option<Run> {
+fn random_run(shape: Shape, is_chained: bool, dice: &mut ProblemRng) -> Option<Run> {
     let mut builder = Builder::new(shape.lanes);
     // The number of receivers of each remaining event (0 for a local event).
     let mut planned =
@@ -214,7 +214,7 @@ fn random_run(shape: Shape, is_chained: bool, dice: &mut Dice) -> Option<Run> {
 
 /// Generates a run of the Chandy–Lamport algorithm. Its FIFO channels connect all lanes if `is_mesh`, and
 /// otherwise only adjacent ones.
-fn snapshot_run(shape: Shape, is_mesh: bool, dice: &mut Dice) -> Option<Run> {
+fn snapshot_run(shape: Shape, is_mesh: bool, dice: &mut ProblemRng) -> Option<Run> {
     let peers = |lane: usize| {
         (0..shape.lanes).filter(move |&peer| peer != lane && (is_mesh || peer.abs_diff(lane) == 1))
     };

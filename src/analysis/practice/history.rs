@@ -6,8 +6,8 @@
 use lightcone_engine::base::Sort;
 use lightcone_words::{say, translated};
 
-use super::generate::Dice;
-use super::{Answer, Marking, Mistake, Size, Slip, Task};
+use super::generate::ProblemRng;
+use super::{Answer, GradeResult, Mistake, Size, MistakeKind, Task};
 use crate::history::{Action, History, Level, Verdict};
 
 /// The levels that a problem asks about, in the order in which an answer lists them. Each implies the next.
@@ -185,24 +185,24 @@ fn why_broken(all: &[Operation], level: Level) -> Box<Mistake> {
     let (name, process) = (|nth: usize| all[nth].name(), |nth: usize| all[nth].process_name());
     let (slip, says) = match (level, &clash[..]) {
         (Level::Linearizable, &[new, read]) => {
-            (Slip::RealTime, say!("practice.history.initial", new = name(new), read = name(read)))
+            (MistakeKind::RealTime, say!("practice.history.initial", new = name(new), read = name(read)))
         }
         (Level::Linearizable, &[first, second, latest, read]) => {
             let (old, new) = (all[read].value_text(), all[latest].value_text());
             let [first, second, latest, read] = [first, second, latest, read].map(name);
-            (Slip::RealTime, say!("practice.history.stale", old, new, first, second, latest, read))
+            (MistakeKind::RealTime, say!("practice.history.stale", old, new, first, second, latest, read))
         }
         (Level::Sequential, &[first, second, _, read]) => {
             let (one, other, old, new) =
                 (process(first), process(read), all[first].value_text(), all[second].value_text());
-            (Slip::TwoOrders, say!("practice.history.two-orders", one, other, old, new))
+            (MistakeKind::TwoOrders, say!("practice.history.two-orders", one, other, old, new))
         }
         (Level::Causal, &[.., read]) => {
             let replaces = |it: &Operation| {
                 it.is_write && it.register() == all[read].register() && it.value != all[read].value
             };
             let write = clash.iter().rfind(|&&nth| replaces(&all[nth])).map_or(read, |nth| *nth);
-            (Slip::MissedChain, say!("practice.history.overwritten", write = name(write), read = name(read)))
+            (MistakeKind::MissedChain, say!("practice.history.overwritten", write = name(write), read = name(read)))
         }
         _ => return unexplained(all, level),
     };
@@ -223,11 +223,11 @@ fn unexplained(all: &[Operation], level: Level) -> Box<Mistake> {
         Level::Sequential => say!("practice.history.no-single-order", reads),
         _ => say!("practice.history.no-causal-order", reads),
     };
-    Mistake::new(Slip::Other, says, &needed, &needed)
+    Mistake::new(MistakeKind::Other, says, &needed, &needed)
 }
 
 /// Makes one random attempt to generate an instructive history that violates exactly `broken` levels.
-pub(super) fn generate(size: Size, broken: usize, dice: &mut Dice) -> Option<Vec<Operation>> {
+pub(super) fn generate(size: Size, broken: usize, dice: &mut ProblemRng) -> Option<Vec<Operation>> {
     let (processes, count, writes, length) = match size {
         Size::Small => (3, 5, 2, 15),
         Size::Medium => (3, 7, 3, 21),
@@ -325,29 +325,29 @@ pub(super) fn key_text(all: &[Operation]) -> String {
     }
 }
 
-pub(super) fn mark(all: &[Operation], holds: [Option<bool>; 3], chosen: &[usize]) -> Marking {
+pub(super) fn mark(all: &[Operation], holds: [Option<bool>; 3], chosen: &[usize]) -> GradeResult {
     if holds.contains(&None) {
         return Mistake::unfinished(translated!("practice.history.unjudged"));
     }
     let wrong =
-        |slip: Slip, says: &str, evidence: &[usize]| Err(Mistake::new(slip, says.to_owned(), &[], evidence));
+        |slip: MistakeKind, says: &str, evidence: &[usize]| Err(Mistake::new(slip, says.to_owned(), &[], evidence));
     if !holds.is_sorted() {
-        return wrong(Slip::Other, translated!("practice.history.implied"), &[]);
+        return wrong(MistakeKind::Other, translated!("practice.history.implied"), &[]);
     }
     let ((broken, order), denied) = (solve(all), holds.iter().filter(|it| **it == Some(false)).count());
     match (broken, chosen) {
         _ if denied < broken => Err(why_broken(all, LEVELS[broken - 1])),
         (0, _) if denied > 0 => {
-            wrong(Slip::Unconstrained, translated!("practice.history.is-linearizable"), &order)
+            wrong(MistakeKind::Unconstrained, translated!("practice.history.is-linearizable"), &order)
         }
         (1, _) if denied > 1 => {
-            wrong(Slip::Unconstrained, translated!("practice.history.is-sequential"), &order)
+            wrong(MistakeKind::Unconstrained, translated!("practice.history.is-sequential"), &order)
         }
         (2, _) if denied > 2 && clash(all, LEVELS[1]).is_none() => {
-            wrong(Slip::Other, translated!("practice.history.own-orders"), &[])
+            wrong(MistakeKind::Other, translated!("practice.history.own-orders"), &[])
         }
         (2, _) if denied > 2 => wrong(
-            Slip::FurtherLeft,
+            MistakeKind::FurtherLeft,
             translated!("practice.history.is-causal"),
             &why_broken(all, LEVELS[1]).evidence,
         ),
@@ -355,7 +355,7 @@ pub(super) fn mark(all: &[Operation], holds: [Option<bool>; 3], chosen: &[usize]
         (_, &[read]) if refutes(all, LEVELS[broken - 1], read) => Ok(()),
         (_, &[read]) if !all[read].is_write => {
             let (says, read) = (translated!("practice.history.innocent"), [read]);
-            Err(Mistake::new(Slip::Other, says.to_owned(), &read, &[]))
+            Err(Mistake::new(MistakeKind::Other, says.to_owned(), &read, &[]))
         }
         _ => Mistake::unfinished(translated!("practice.history.no-read")),
     }
@@ -366,7 +366,7 @@ pub fn is_sequential_order(all: &[Operation], order: &[usize]) -> bool {
     mark_order(all, Level::Sequential, order).is_ok()
 }
 
-fn mark_order(all: &[Operation], level: Level, order: &[usize]) -> Marking {
+fn mark_order(all: &[Operation], level: Level, order: &[usize]) -> GradeResult {
     for (place, &nth) in order.iter().enumerate() {
         let own = &all[nth];
         let latest = order[..place]
@@ -379,13 +379,13 @@ fn mark_order(all: &[Operation], level: Level, order: &[usize]) -> Marking {
         let held = latest.map_or(0, |write| all[write].value);
         let (slip, says, evidence) = if let Some(it) = skipped(Level::Sequential) {
             (
-                Slip::Other,
+                MistakeKind::Other,
                 say!("practice.history.own-order", first = all[it].name(), second = own.name()),
                 Some(it),
             )
         } else if let Some(it) = skipped(level) {
             (
-                Slip::RealTime,
+                MistakeKind::RealTime,
                 say!("practice.history.real-time", first = all[it].name(), second = own.name()),
                 Some(it),
             )
@@ -396,7 +396,7 @@ fn mark_order(all: &[Operation], level: Level, order: &[usize]) -> Marking {
                 }
                 None => say!("practice.history.no-write", read = own.name()),
             };
-            (Slip::Other, says, latest)
+            (MistakeKind::Other, says, latest)
         } else {
             continue;
         };

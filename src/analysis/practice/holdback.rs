@@ -6,7 +6,7 @@ use lightcone_words::{say, translated};
 
 use super::figure::Figure;
 use super::wording::stamp;
-use super::{Marking, Mistake, Size, Slip, Task, broadcast, delivery};
+use super::{GradeResult, Mistake, Size, MistakeKind, Task, broadcast, delivery};
 
 /// The result of running the causal multicast algorithm on a figure.
 pub(super) struct Replay {
@@ -88,7 +88,7 @@ pub(super) fn has_trap(figure: &Figure, size: Size) -> bool {
         && overtakers(figure).any(|arrival| until(&waits, arrival).is_none())
 }
 
-pub(super) fn mark(figure: &Figure, given: &[(usize, usize)]) -> Marking {
+pub(super) fn mark(figure: &Figure, given: &[(usize, usize)]) -> GradeResult {
     if given.is_empty() {
         return Mistake::unfinished(translated!("practice.holdback.unfinished"));
     }
@@ -106,22 +106,22 @@ pub(super) fn mark(figure: &Figure, given: &[(usize, usize)]) -> Marking {
             (given, right) if given == right => continue,
             (Some(_), None) => {
                 let slip =
-                    if overtakers(figure).any(|it| it == arrival) { Slip::FurtherLeft } else { Slip::Other };
+                    if overtakers(figure).any(|it| it == arrival) { MistakeKind::FurtherLeft } else { MistakeKind::Other };
                 (slip, say!("practice.holdback.at-once", event, brings, lane, had), vec![])
             }
             (Some(given), Some(right)) if given > right => (
-                Slip::Other,
+                MistakeKind::Other,
                 say!("practice.holdback.sooner", event, end = figure.name(right), lane),
                 vec![right],
             ),
             (Some(given), _) => {
                 let (why, missing) = lacks(given);
                 let says = say!("practice.holdback.longer", event, end = figure.name(given), why);
-                (Slip::StillMissing, says, vec![given, missing])
+                (MistakeKind::StillMissing, says, vec![given, missing])
             }
             (None, _) => {
                 let (why, missing) = lacks(arrival);
-                (Slip::MissedChain, say!("practice.holdback.must-wait", event, why), vec![missing])
+                (MistakeKind::MissedChain, say!("practice.holdback.must-wait", event, why), vec![missing])
             }
         };
         return Err(Mistake::new(slip, says, &[arrival, send], &evidence));

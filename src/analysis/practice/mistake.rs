@@ -1,11 +1,11 @@
 //! The result of grading an answer: the kind of mistake, its location and a worked calculation.
 
 /// The result of grading: `Ok` for a correct answer, or else the first mistake.
-pub type Marking = Result<(), Box<Mistake>>;
+pub type GradeResult = Result<(), Box<Mistake>>;
 
 /// The category of a learner's mistake.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Slip {
+pub enum MistakeKind {
     /// Nothing is wrong so far, but the answer is incomplete.
     Unfinished,
     /// The learner did not increment the clock.
@@ -53,7 +53,7 @@ pub enum Slip {
     Other,
 }
 
-impl Slip {
+impl MistakeKind {
     /// Returns the category's machine-readable name.
     pub fn id(self) -> &'static str {
         match self {
@@ -86,7 +86,7 @@ impl Slip {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mistake {
     /// The category of the mistake.
-    pub slip: Slip,
+    pub slip: MistakeKind,
     /// The explanation shown to the learner.
     pub says: String,
     /// The events at which the mistake occurs. A message is included if both its ends are.
@@ -115,12 +115,12 @@ impl Row {
 }
 
 impl Mistake {
-    pub(super) fn new(slip: Slip, says: String, events: &[usize], evidence: &[usize]) -> Box<Self> {
+    pub(super) fn new(slip: MistakeKind, says: String, events: &[usize], evidence: &[usize]) -> Box<Self> {
         let (events, evidence) = (events.to_vec(), evidence.to_vec());
         Box::new(Self { slip, says, events, evidence, working: Vec::new(), entries: Vec::new() })
     }
 
-    pub(super) fn unfinished(says: &str) -> Marking {
-        Err(Self::new(Slip::Unfinished, says.to_owned(), &[], &[]))
+    pub(super) fn unfinished(says: &str) -> GradeResult {
+        Err(Self::new(MistakeKind::Unfinished, says.to_owned(), &[], &[]))
     }
 }

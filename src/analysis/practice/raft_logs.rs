@@ -7,8 +7,8 @@
 
 use lightcone_words::{say, translated};
 
-use super::generate::Dice;
-use super::{Answer, Marking, Mistake, Size, Slip, Task};
+use super::generate::ProblemRng;
+use super::{Answer, GradeResult, Mistake, Size, MistakeKind, Task};
 
 /// The number of servers in a generated problem.
 const SERVERS: usize = 5;
@@ -106,7 +106,7 @@ pub(super) fn task(logs: Vec<Vec<u32>>) -> Result<Task, String> {
 ///
 /// `has_figure_8` selects whether an entry stored on a majority can still be lost, as in Figure 8 of Ongaro
 /// and Ousterhout's paper.
-pub(super) fn generate(size: Size, has_figure_8: bool, dice: &mut Dice) -> Option<Vec<Vec<u32>>> {
+pub(super) fn generate(size: Size, has_figure_8: bool, dice: &mut ProblemRng) -> Option<Vec<Vec<u32>>> {
     let (terms, length) = match size {
         Size::Small => (3, 4),
         Size::Medium => (4, 6),
@@ -166,7 +166,7 @@ pub(super) fn mark(
     logs: &[Vec<u32>],
     can_win: &[bool],
     chosen: &[(usize, u32)],
-) -> Marking {
+) -> GradeResult {
     if !can_win.contains(&true) {
         return Mistake::unfinished(translated!("practice.raft-logs.no-winner"));
     }
@@ -182,7 +182,7 @@ pub(super) fn mark(
     let holders = holders(logs, entry);
     let (slip, says, evidence) = match winners.iter().find(|winner| !holders.contains(winner)) {
         None => (
-            Slip::Other,
+            MistakeKind::Other,
             say!("practice.raft-logs.safe", index, term, winners = names(lanes, &winners)),
             winners,
         ),
@@ -191,9 +191,9 @@ pub(super) fn mark(
             let why = say!("practice.raft-logs.overwrites", server, voters);
             match holders.len() {
                 copies if copies >= majority(logs) => {
-                    (Slip::CountedCopies, say!("practice.raft-logs.majority", index, term, why), vec![winner])
+                    (MistakeKind::CountedCopies, say!("practice.raft-logs.majority", index, term, why), vec![winner])
                 }
-                _ => (Slip::Other, say!("practice.raft-logs.minority", index, term, why), vec![winner]),
+                _ => (MistakeKind::Other, say!("practice.raft-logs.minority", index, term, why), vec![winner]),
             }
         }
     };
@@ -213,9 +213,9 @@ fn why_elected(lanes: &[String], logs: &[Vec<u32>], candidate: usize) -> Box<Mis
         false => say!("practice.raft-logs.cannot-win", server, others = names(lanes, &deciders)),
     };
     let (slip, why) = match deciders.iter().any(|&it| (logs[it].len() > length) == can_win) {
-        true => (Slip::LongerLog, translated!("practice.raft-logs.term-first")),
-        false if can_win => (Slip::Other, translated!("practice.raft-logs.three-votes")),
-        false => (Slip::Other, translated!("practice.raft-logs.two-votes")),
+        true => (MistakeKind::LongerLog, translated!("practice.raft-logs.term-first")),
+        false if can_win => (MistakeKind::Other, translated!("practice.raft-logs.three-votes")),
+        false => (MistakeKind::Other, translated!("practice.raft-logs.two-votes")),
     };
     let lasts = Vec::from_iter(deciders.iter().map(|&it| log_part(it, logs[it].len())));
     Mistake::new(slip, [&says, why].join(" "), &[log_part(candidate, 0), log_part(candidate, length)], &lasts)

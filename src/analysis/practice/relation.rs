@@ -8,7 +8,7 @@ use lightcone_engine::sim::Trace;
 use lightcone_words::{say, translated};
 
 use super::figure::{Figure, id};
-use super::{Marking, Mistake, Slip, Task};
+use super::{GradeResult, Mistake, MistakeKind, Task};
 use crate::{Causality, Relation};
 
 /// The causal relation of an event to the one that a problem asks about (the pivot).
@@ -108,19 +108,19 @@ pub(super) fn has_trap(figure: &Figure, side: Side, pivot: usize) -> bool {
 
 /// Explains why `event` is concurrent with `pivot`, to a learner who answered the question about `side`
 /// wrongly. `drawn` compares their positions on the time axis.
-pub fn explain_concurrent(event: &str, pivot: &str, drawn: Ordering, side: Side) -> (Slip, String) {
+pub fn explain_concurrent(event: &str, pivot: &str, drawn: Ordering, side: Side) -> (MistakeKind, String) {
     match drawn {
         Ordering::Less if side != Side::After => {
-            (Slip::FurtherLeft, say!("practice.relation.drawn-earlier", event, pivot))
+            (MistakeKind::FurtherLeft, say!("practice.relation.drawn-earlier", event, pivot))
         }
         Ordering::Greater if side != Side::Before => {
-            (Slip::FurtherLeft, say!("practice.relation.drawn-later", event, pivot))
+            (MistakeKind::FurtherLeft, say!("practice.relation.drawn-later", event, pivot))
         }
-        _ => (Slip::Other, say!("practice.relation.is-concurrent", event, pivot)),
+        _ => (MistakeKind::Other, say!("practice.relation.is-concurrent", event, pivot)),
     }
 }
 
-pub(super) fn mark(figure: &Figure, side: Side, pivot: usize, chosen: &[usize]) -> Marking {
+pub(super) fn mark(figure: &Figure, side: Side, pivot: usize, chosen: &[usize]) -> GradeResult {
     let right = key(figure, side, pivot);
     let Some(wrong) = figure.events().find(|event| chosen.contains(event) != right.contains(event)) else {
         return Ok(());
@@ -139,8 +139,8 @@ pub(super) fn mark(figure: &Figure, side: Side, pivot: usize, chosen: &[usize]) 
     let order = figure.run.events[wrong].at.cmp(&figure.run.events[pivot].at);
     let (event, pivot, path) = (figure.name(wrong), figure.name(pivot), figure.path(&chain));
     let (slip, why) = match real {
-        Some(Side::Before) => (Slip::MissedChain, say!("practice.relation.is-before", pivot, path)),
-        Some(Side::After) => (Slip::MissedChain, say!("practice.relation.is-after", pivot, path)),
+        Some(Side::Before) => (MistakeKind::MissedChain, say!("practice.relation.is-before", pivot, path)),
+        Some(Side::After) => (MistakeKind::MissedChain, say!("practice.relation.is-after", pivot, path)),
         _ => explain_concurrent(event, pivot, order, side),
     };
     let why = match (chain.is_empty() && !evidence.is_empty(), drawn) {

@@ -4,7 +4,7 @@
 use lightcone_words::{say, translated};
 
 use super::figure::{Figure, events_on};
-use super::{Marking, Mistake, Slip, Task};
+use super::{GradeResult, Mistake, MistakeKind, Task};
 use crate::lettered::{Message, Run};
 
 /// The label of the snapshot algorithm's marker messages.
@@ -99,7 +99,7 @@ pub(super) fn has_trap(figure: &Figure) -> bool {
         .all(|wanted| arrivals.iter().any(|(.., arrival)| arrival == wanted))
 }
 
-pub(super) fn mark(figure: &Figure, chosen: &[usize]) -> Marking {
+pub(super) fn mark(figure: &Figure, chosen: &[usize]) -> GradeResult {
     let wrong = arrivals(figure).into_iter().filter(|(message, _, arrival)| {
         chosen.contains(&message.to) != (*arrival == Arrival::WhileRecording)
     });
@@ -115,12 +115,12 @@ pub(super) fn mark(figure: &Figure, chosen: &[usize]) -> Marking {
     Err(match arrival {
         Arrival::BeforeRecording => {
             let why = say!("practice.snapshot.in-state", lane, recorded);
-            Mistake::new(Slip::InState, say!("practice.extra", what, why), &ends, &[start])
+            Mistake::new(MistakeKind::InState, say!("practice.extra", what, why), &ends, &[start])
         }
         Arrival::WhileRecording => {
             let why = say!("practice.snapshot.in-flight", lane, recorded, closed);
             Mistake::new(
-                Slip::InFlight,
+                MistakeKind::InFlight,
                 say!("practice.missed", what, why),
                 &ends,
                 &[start, marker.from, marker.to],
@@ -129,7 +129,7 @@ pub(super) fn mark(figure: &Figure, chosen: &[usize]) -> Marking {
         Arrival::BehindMarker => {
             let why = say!("practice.snapshot.behind-marker", closed);
             Mistake::new(
-                Slip::BehindMarker,
+                MistakeKind::BehindMarker,
                 say!("practice.extra", what, why),
                 &ends,
                 &[marker.from, marker.to],

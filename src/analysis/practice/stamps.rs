@@ -5,7 +5,7 @@ use lightcone_engine::sim::Trace;
 use lightcone_words::{say, translated};
 
 use super::figure::{Figure, id};
-use super::{Answer, Marking, Mistake, Row, Size, Slip};
+use super::{Answer, GradeResult, Mistake, Row, Size, MistakeKind};
 use crate::Causality;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -66,28 +66,28 @@ impl Update {
         self.had.iter().zip(&self.brought).filter(|(had, brought)| brought > had).count()
     }
 
-    fn slip(&self, typed: &[u32]) -> Option<Slip> {
+    fn slip(&self, typed: &[u32]) -> Option<MistakeKind> {
         let gives = |merge: &dyn Fn(usize, u32, u32) -> u32| self.ticked(merge) == typed;
         let unticked = self.had.iter().zip(&self.brought).map(|(had, brought)| had.max(brought));
         Some(if self.result() == typed {
             return None;
         } else if unticked.eq(typed) {
-            Slip::NoTick
+            MistakeKind::NoTick
         } else if self.sender.is_none() {
-            Slip::Other
+            MistakeKind::Other
         } else if gives(&|_, had, _| had)
             || gives(&|_, _, brought| brought)
             || gives(&|entry, had, brought| if entry == self.own { had } else { brought })
         {
-            Slip::NoMaximum
+            MistakeKind::NoMaximum
         } else if gives(&|entry, had, brought| {
             if Some(entry) == self.sender { had.max(brought) } else { had }
         }) {
-            Slip::SenderOnly
+            MistakeKind::SenderOnly
         } else if gives(&|_, had, brought| had + brought) {
-            Slip::Sum
+            MistakeKind::Sum
         } else {
-            Slip::Other
+            MistakeKind::Other
         })
     }
 
@@ -107,22 +107,22 @@ impl Update {
 
 /// Classifies the mistake in the Lamport timestamp `given` for an event of any trace. Returns `None` if it is
 /// correct.
-pub fn lamport_slip(trace: &Trace, causality: &Causality, event: EventId, given: u64) -> Option<Slip> {
+pub fn lamport_slip(trace: &Trace, causality: &Causality, event: EventId, given: u64) -> Option<MistakeKind> {
     let stamp = |event: Option<EventId>| vec![event.map_or(0, |event| causality.lamport(event) as u32)];
     let send = trace.cause_elsewhere(event);
     let update =
         Update { own: 0, sender: send.map(|_| 0), had: stamp(trace.previous(event)), brought: stamp(send) };
     // An event of an imported log may have more than these two direct causes.
-    (given != causality.lamport(event)).then(|| update.slip(&[given as u32]).unwrap_or(Slip::Other))
+    (given != causality.lamport(event)).then(|| update.slip(&[given as u32]).unwrap_or(MistakeKind::Other))
 }
 
 /// Explains a common mistake that applies to both Lamport and vector clocks, or returns `None` for other
 /// mistakes. `place` is the phrase that opens the sentence.
-pub fn explain_stamp(slip: Slip, place: &str, lane: &str) -> Option<String> {
+pub fn explain_stamp(slip: MistakeKind, place: &str, lane: &str) -> Option<String> {
     match slip {
-        Slip::NoTick => Some(say!("practice.stamps.no-tick", place)),
-        Slip::NoMaximum => Some(say!("practice.stamps.no-maximum", place, lane)),
-        Slip::Sum => Some(say!("practice.stamps.sum", place)),
+        MistakeKind::NoTick => Some(say!("practice.stamps.no-tick", place)),
+        MistakeKind::NoMaximum => Some(say!("practice.stamps.no-maximum", place, lane)),
+        MistakeKind::Sum => Some(say!("practice.stamps.sum", place)),
         _ => None,
     }
 }
@@ -152,20 +152,20 @@ pub(super) fn has_trap(figure: &Figure, clock: Clock, size: Size) -> bool {
     has_trap && figure.events().flat_map(|event| clock.stamp(figure, event)).all(|number| number < 10)
 }
 
-pub(super) fn mark(figure: &Figure, clock: Clock, typed: &[Vec<Option<u32>>]) -> Marking {
+pub(super) fn mark(figure: &Figure, clock: Clock, typed: &[Vec<Option<u32>>]) -> GradeResult {
     for (event, cells) in typed.iter().enumerate() {
         mark_event(figure, clock, event, cells)?;
     }
     let Some(open) = typed.iter().position(|cells| cells.contains(&None)) else { return Ok(()) };
     Err(Mistake::new(
-        Slip::Unfinished,
+        MistakeKind::Unfinished,
         say!("practice.stamps.unfinished", event = figure.name(open)),
         &[],
         &[open],
     ))
 }
 
-fn mark_event(figure: &Figure, clock: Clock, at: usize, cells: &[Option<u32>]) -> Marking {
+fn mark_event(figure: &Figure, clock: Clock, at: usize, cells: &[Option<u32>]) -> GradeResult {
     let (send, right) = (figure.send_of(at), clock.stamp(figure, at));
     let update = clock.update(figure, at, send);
     // An empty box is not wrong.
@@ -175,7 +175,7 @@ fn mark_event(figure: &Figure, clock: Clock, at: usize, cells: &[Option<u32>]) -
     let (event, lane) = (figure.name(at), figure.lane_name(at));
     let usual = explain_stamp(slip, &say!("practice.stamps.at", event), lane);
     let says = usual.unwrap_or_else(|| match (slip, send) {
-        (Slip::SenderOnly, Some(send)) => {
+        (MistakeKind::SenderOnly, Some(send)) => {
             say!(
                 "practice.stamps.sender-only",
                 event,

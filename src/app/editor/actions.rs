@@ -7,7 +7,7 @@ use lightcone_engine::sim::EventKind;
 use lightcone_formats::notation::source::{Arm, Edit, End, Slot};
 use lightcone_words::say;
 
-use super::{Editor, Shown, drag};
+use super::{Editor, FigureView, drag};
 
 /// An action in the menu of the figure editor's selected element.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -80,7 +80,7 @@ impl Action {
     }
 }
 
-impl Shown {
+impl FigureView {
     /// Converts an arrow's index to the reference used in source edits. Returns `None` for an arrow from or
     /// to the outside of the figure.
     pub(super) fn arm(&self, arrow: usize) -> Option<Arm> {

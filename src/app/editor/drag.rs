@@ -1,17 +1,17 @@
 //! Interprets a drag as an edit, and previews the resulting figure.
 
-use lightcone_diagram::lettered::{self, Arrow, Lettered, Place, Position, Span, Target};
+use lightcone_diagram::lettered::{self, Arrow, EventDiagram, Place, Position, Span, Target};
 use lightcone_diagram::theme::Tone;
 use lightcone_formats::notation::source::{Edit, End, Slot};
 use lightcone_words::say;
 
-use super::{Action, Editor, Shown, reason};
+use super::{Action, Editor, FigureView, reason};
 
 /// The maximum distance at which the pointer counts as being on a lane, as a fraction of the lane spacing.
 const ON_LANE: f64 = 0.3;
 
 /// A drag in progress.
-pub(super) struct Draft {
+pub(super) struct ActiveDrag {
     from: Place,
     to: Place,
     /// The edit that corresponds to the current pointer position.
@@ -22,7 +22,7 @@ pub(super) struct Draft {
 
 pub(super) struct Preview {
     source: String,
-    pub(super) shown: Shown,
+    pub(super) shown: FigureView,
     pub(super) selected: Option<Target>,
     subject: Option<usize>,
 }
@@ -31,7 +31,7 @@ pub(super) fn slot(place: Place) -> Slot {
     Slot { lane: place.lane, instant: place.position.at.round() as u32 }
 }
 
-impl Shown {
+impl FigureView {
     /// Returns the index of the event under the pointer, or in the same grid slot.
     pub(super) fn event_at(&self, place: Place) -> Option<usize> {
         match place.target {
@@ -143,7 +143,7 @@ impl Editor {
             self.refusal = edited.as_ref().err().map(reason);
             preview = match edited {
                 Ok(edited) => edited.map(|(document, subject)| {
-                    let shown = Shown::of(&document);
+                    let shown = FigureView::of(&document);
                     let selected = self.selection_in(&shown, from, edit.as_ref(), subject);
                     Preview { source: document.source().to_owned(), shown, selected, subject }
                 }),
@@ -152,14 +152,14 @@ impl Editor {
                     .filter(|_| matches!((&edit, former), (Some(Edit::Move(..)), Some(Edit::Move(..))))),
             };
         }
-        self.draft = Some(Draft { from, to, edit, preview });
+        self.draft = Some(ActiveDrag { from, to, edit, preview });
     }
 
     /// Returns the selection to show in a drag preview: the dragged element, unless another event was already
     /// selected.
     fn selection_in(
         &self,
-        shown: &Shown,
+        shown: &FigureView,
         from: Place,
         edit: Option<&Edit>,
         subject: Option<usize>,
@@ -178,7 +178,7 @@ impl Editor {
 
     pub(super) fn finish_drag(&mut self) {
         self.pending = None;
-        let Some(Draft { from, edit, preview, .. }) = self.draft.take() else { return };
+        let Some(ActiveDrag { from, edit, preview, .. }) = self.draft.take() else { return };
         if let Some(preview) = preview {
             let refusal = self.refusal.take();
             let keeps_selection = self.selected.is_some() || matches!(from.target, Some(Target::Cut(..)));
@@ -190,14 +190,14 @@ impl Editor {
     }
 }
 
-impl Draft {
+impl ActiveDrag {
     /// Returns whether the drag is short enough to count as a tap on a lane.
     pub(super) fn is_tap(&self) -> bool {
         matches!(self.edit, Some(Edit::Add(_)))
     }
 
     /// Returns a warning if releasing the pointer would make a message lost.
-    pub(super) fn warning(&self, shown: &Shown) -> Option<&'static str> {
+    pub(super) fn warning(&self, shown: &FigureView) -> Option<&'static str> {
         let loses = matches!(self.edit, Some(Edit::Send(_, End::Lost(_)) | Edit::Head(_, End::Lost(_))));
         loses
             .then(|| if shown.is_down(self.to) { say!("draw.lane-is-down") } else { say!("draw.would-lose") })
@@ -205,7 +205,7 @@ impl Draft {
 
     /// Moves the dragged element in `diagram` to the exact pointer position. If the edit was rejected, adds a
     /// dashed arrow instead.
-    pub(super) fn follow_pointer(&self, diagram: &mut Lettered) {
+    pub(super) fn follow_pointer(&self, diagram: &mut EventDiagram) {
         let (pointer, subject) =
             (self.to.position, self.preview.as_ref().and_then(|preview| preview.subject));
         let tip = lettered::End::Free(pointer);

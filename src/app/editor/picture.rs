@@ -1,7 +1,7 @@
 //! The figure editor's diagram, its caption, and its drawing for export.
 
 use lightcone_analysis::{Causality, Frontier, Relation};
-use lightcone_diagram::lettered::{Arrow, CutLine, End, Lettered, Target, Viewport, monochrome};
+use lightcone_diagram::lettered::{Arrow, CutLine, End, EventDiagram, Target, Viewport, monochrome};
 use lightcone_diagram::{Drawing, Tone};
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::Trace;
@@ -15,14 +15,14 @@ use super::{Editor, Stamps};
 const MAX_LISTED: usize = 9;
 
 /// A figure, with its diagram and causal order.
-pub(super) struct Shown {
+pub(super) struct FigureView {
     pub(super) figure: Figure,
     /// The figure's plain diagram, without timestamps or a selection.
-    pub(super) diagram: Lettered,
+    pub(super) diagram: EventDiagram,
     causality: Causality,
 }
 
-impl Shown {
+impl FigureView {
     pub(super) fn empty() -> Self {
         Self::of_figure(Figure {
             title: String::new(),
@@ -31,7 +31,7 @@ impl Shown {
     }
 
     pub(super) fn of_figure(figure: Figure) -> Self {
-        let diagram = Lettered { title: figure.title.clone(), ..Lettered::of_trace(&figure.trace) };
+        let diagram = EventDiagram { title: figure.title.clone(), ..EventDiagram::of_trace(&figure.trace) };
         Self { causality: Causality::of(&figure.trace), diagram, figure }
     }
 
@@ -61,8 +61,8 @@ impl Shown {
         self.diagram.arrows.iter().enumerate().filter_map(breach).collect()
     }
 
-    fn on_grid(&self, stamps: Stamps, selected: Option<Target>, has_cones: bool) -> Lettered {
-        let mut diagram = Lettered { has_grid: true, ..self.diagram.clone() };
+    fn on_grid(&self, stamps: Stamps, selected: Option<Target>, has_cones: bool) -> EventDiagram {
+        let mut diagram = EventDiagram { has_grid: true, ..self.diagram.clone() };
         diagram.cuts.iter_mut().for_each(|cut| cut.has_handles = true);
         match stamps {
             Stamps::None => {}
@@ -128,7 +128,7 @@ impl Shown {
 
 impl Editor {
     /// Returns the displayed figure and selection. During a drag, these come from its preview.
-    fn on_screen(&self) -> (&Shown, Option<Target>) {
+    fn on_screen(&self) -> (&FigureView, Option<Target>) {
         let preview = self.draft.as_ref().and_then(|draft| draft.preview.as_ref());
         preview.map_or((&self.shown, self.selected), |preview| (&preview.shown, preview.selected))
     }
@@ -140,7 +140,7 @@ impl Editor {
     }
 
     /// Returns the diagram to display in the editor, including the grid, selection and any drag.
-    pub fn diagram(&self) -> Lettered {
+    pub fn diagram(&self) -> EventDiagram {
         let (shown, selected) = self.on_screen();
         let mut diagram = shown.on_grid(self.view().stamps, selected, self.has_cones);
         if let Some(draft) = &self.draft {

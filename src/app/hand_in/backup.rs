@@ -13,7 +13,7 @@ use lightcone_analysis::practice::Kind;
 use lightcone_course::lesson::syllabus::Course;
 
 use self::draft::{DRAW, Draft};
-use self::keys::{CARRIED, Carried, EARLIER_FIGURE};
+use self::keys::{CARRIED, MergePolicy, EARLIER_FIGURE};
 use super::{HandIn, MAX_BYTES};
 use crate::puzzle::marks;
 
@@ -42,7 +42,7 @@ impl Backup {
     /// Collects the learner's ungraded work from the browser's storage.
     pub fn collect(store: &dyn Store) -> Self {
         let (mut items, attempt) = (BTreeMap::new(), store.attempt());
-        let patterns = CARRIED.iter().filter(|(_, carried)| *carried != Carried::Graded);
+        let patterns = CARRIED.iter().filter(|(_, carried)| *carried != MergePolicy::Graded);
         let keys = patterns.flat_map(|(pattern, _)| match pattern.split_once('*') {
             Some((start, _)) => store.names(start).iter().map(|name| [start, name].concat()).collect(),
             None => vec![(*pattern).to_owned()],
@@ -53,7 +53,7 @@ impl Backup {
                 _ if key == EARLIER_FIGURE => {
                     Some((free_key(store, &(key + "-0")), Draft { at: 0, place: DRAW, text: &value }.write()))
                 }
-                Some(Carried::Draft) => Draft::read(&value).map(|draft| {
+                Some(MergePolicy::Draft) => Draft::read(&value).map(|draft| {
                     let place = draft.place.strip_prefix(&attempt).unwrap_or(draft.place);
                     (key, Draft { place, ..draft }.write())
                 }),
@@ -97,7 +97,7 @@ fn free_key(store: &dyn Store, key: &str) -> String {
 }
 
 fn draft<'t>(key: &str, value: &'t str) -> Option<Draft<'t>> {
-    Draft::read(value).filter(|_| keys::item(key) == Some(Carried::Draft))
+    Draft::read(value).filter(|_| keys::item(key) == Some(MergePolicy::Draft))
 }
 
 impl HandIn {

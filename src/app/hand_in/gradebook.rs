@@ -3,7 +3,7 @@
 
 use lightcone_course::explore::searcher::mend::MendSearch;
 use lightcone_course::lesson::{Moment, StagedLesson, Step, practice, puzzle, retired};
-use lightcone_course::puzzle::Referee;
+use lightcone_course::puzzle::FixVerifier;
 use lightcone_words::say;
 
 use super::courses::GradedCourse;
@@ -138,7 +138,7 @@ impl Gradebook {
             .get(place)
             .and_then(|staging| staging.puzzle.as_ref())
         {
-            Some(spec) => Referee::new(spec, text).run().holds(),
+            Some(spec) => FixVerifier::new(spec, text).run().holds(),
             None => Some(searches[place].as_ref()?.refute(text).is_none()),
         });
     }

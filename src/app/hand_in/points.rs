@@ -31,7 +31,7 @@ pub struct Tasks {
 
 /// A learner's score in an earlier edition of a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Earlier {
+pub struct EarlierScore {
     pub(super) edition: Edition,
     /// The points that the learner earned.
     pub points: usize,
@@ -84,12 +84,12 @@ impl Tasks {
 
     /// Returns the learner's score in an earlier edition, if that edition still applies. The current edition
     /// takes over once the learner has opened it and scores no worse in it.
-    pub fn earlier(&self, progress: &Progress, counts_solved: bool) -> Option<Earlier> {
+    pub fn earlier(&self, progress: &Progress, counts_solved: bool) -> Option<EarlierScore> {
         let has_point = |(id, right): &(&str, Option<usize>)| {
             let step = progress.record_of(self.lesson, id);
             step.is_some_and(|step| earns(progress.evidence(self.lesson, &step.id), *right, counts_solved))
         };
-        let count = |edition: Edition| Earlier {
+        let count = |edition: Edition| EarlierScore {
             edition,
             points: edition.tasks().filter(has_point).count(),
             of: edition.tasks().count(),
@@ -136,7 +136,7 @@ impl Tasks {
     }
 }
 
-impl Earlier {
+impl EarlierScore {
     /// Returns whether this score has more points or a higher percentage than `points` out of `of`. A perfect
     /// score can be beaten only by another perfect score.
     fn beats(self, points: usize, of: usize) -> bool {

@@ -1,6 +1,6 @@
 //! The stored evidence for a puzzle, `run moves=MOVES`, and the replay that verifies it.
 
-use lightcone_course::board::{Board, Close, Move};
+use lightcone_course::board::{Board, FailureEnding, Move};
 use lightcone_course::explore::solver::Solver;
 use lightcone_course::lesson::puzzle::PuzzleSpec;
 
@@ -36,7 +36,7 @@ pub(crate) fn replay(spec: &PuzzleSpec, moves: &[Move]) -> Outcome {
 fn fails_later(start: &Board, game: &Board) -> bool {
     let run = Solver::new(start).ok().and_then(|solver| solver.continuation(game));
     run.is_some_and(|run| {
-        run.close != Close::Halt || start.after(&[game.moves(), run.rest].concat()).is_err()
+        run.close != FailureEnding::Halt || start.after(&[game.moves(), run.rest].concat()).is_err()
     })
 }
 

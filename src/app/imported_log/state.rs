@@ -22,7 +22,7 @@ pub(crate) struct ImportedLog {
     title: String,
     format: String,
     /// The log's executions. There is at least one.
-    executions: Vec<Held>,
+    executions: Vec<StoredExecution>,
     chosen: usize,
     /// The number of messages in the displayed execution that arrive before they were sent, according to the
     /// hosts' clocks.
@@ -31,7 +31,7 @@ pub(crate) struct ImportedLog {
     serial: u32,
 }
 
-struct Held {
+struct StoredExecution {
     name: String,
     /// The execution's trace, or `None` while the session or a compared run owns it.
     trace: Option<Trace>,
@@ -49,9 +49,9 @@ impl ImportedLog {
     /// has no executions.
     pub(crate) fn open(file: LogFile, serial: u32) -> Option<(Self, Trace)> {
         let LogFile { title, format, executions } = file;
-        let mut executions: Vec<Held> = executions
+        let mut executions: Vec<StoredExecution> = executions
             .into_iter()
-            .map(|it| Held { name: it.name, trace: Some(it.trace), remarks: it.remarks })
+            .map(|it| StoredExecution { name: it.name, trace: Some(it.trace), remarks: it.remarks })
             .collect();
         let trace = executions.first_mut()?.trace.take()?;
         Some((Self { title, format, executions, chosen: 0, early: early(&trace), serial }, trace))

@@ -16,18 +16,18 @@ use std::sync::Arc;
 
 use lightcone_course::scenes::RunSpec;
 use lightcone_course::scenes::debris::harness::{self, Breaches, Clock};
-use lightcone_course::scenes::debris::plan::{Added, Partition, Plan};
+use lightcone_course::scenes::debris::plan::{AddedMessage, Partition, Plan};
 use lightcone_course::scenes::debris::run::{Run, fallacies, is_of_harness};
 use lightcone_course::scenes::debris::{ID, SCENE};
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::Settings;
 
-pub use self::caption::{Caption, Onward, caption};
+pub use self::caption::{Caption, CaptionTarget, caption};
 pub use self::card::{Card, card};
 pub use self::gesture::{Input, Key, cursor_words, input};
 pub use self::inquiry::Inquiry;
 pub use self::picture::{picture, poster};
-use super::undo::{self, Earlier};
+use super::undo::{self, UndoEntry};
 use crate::subject::Subject;
 use crate::{Model, Msg, Pace, Panel, Selection};
 
@@ -41,18 +41,18 @@ const STAMPS: &str = "stamps";
 /// The model's state for the debris scene.
 #[derive(Default)]
 pub(crate) struct State {
-    study: RefCell<Option<Arc<Study>>>,
+    study: RefCell<Option<Arc<AnalysedRun>>>,
     /// The IDs of the faults that the learner has overcome.
     ticks: Vec<&'static str>,
     /// The learner's most recent action, and the run that it applies to.
-    last: Option<(Deed, Arc<Study>)>,
+    last: Option<(LastAction, Arc<AnalysedRun>)>,
     gesture: gesture::Gesture,
     /// The learner's own settings, saved while a counterexample from the clock test is displayed.
     own: Settings,
 }
 
 /// A debris run, with cached results that need additional simulations to compute.
-struct Study {
+struct AnalysedRun {
     run: Run,
     is_rescued: bool,
     rescued_from: Option<&'static str>,
@@ -61,7 +61,7 @@ struct Study {
 
 /// A learner's action that the caption comments on.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Deed {
+enum LastAction {
     Stepped,
     /// The learner toggled a fault, but the outcome did not change.
     FlippedInVain,
@@ -78,7 +78,7 @@ enum Deed {
     Overreached,
 }
 
-fn study(model: &Model) -> Option<Arc<Study>> {
+fn study(model: &Model) -> Option<Arc<AnalysedRun>> {
     let has_tools = [Panel::Tools, Panel::Table, Panel::Measures].iter().any(|it| model.page.is_open(*it));
     if model.scene().id != ID || has_tools || model.is_guided() || !Subject::of(model).can_run() {
         return None;
@@ -87,7 +87,7 @@ fn study(model: &Model) -> Option<Arc<Study>> {
     if cached.as_ref().is_none_or(|it| !model.session.is_run_of(&it.run.spec)) {
         *cached = Run::of(model.spec()).map(|run| {
             let has_rescue = !run.is_saved() && run.rescue().is_some();
-            Arc::new(Study {
+            Arc::new(AnalysedRun {
                 is_rescued: run.is_rescued(),
                 rescued_from: run.rescued_from(),
                 has_rescue,
@@ -103,18 +103,18 @@ pub fn is_shown(model: &Model) -> bool {
     study(model).is_some()
 }
 
-fn last_deed(model: &Model) -> Option<Deed> {
+fn last_deed(model: &Model) -> Option<LastAction> {
     let (deed, of) = model.debris.last.as_ref()?;
     Arc::ptr_eq(of, &study(model)?).then_some(*deed)
 }
 
-fn note(model: &mut Model, deed: Deed) {
+fn note(model: &mut Model, deed: LastAction) {
     model.debris.last = study(model).map(|study| (deed, study));
 }
 
 /// Returns whether the complete run and its outcome are shown, rather than an intermediate step.
 fn is_whole(model: &Model, run: &Run) -> bool {
-    let is_stepping = last_deed(model) == Some(Deed::Stepped) && !undo::is_at_end(model);
+    let is_stepping = last_deed(model) == Some(LastAction::Stepped) && !undo::is_at_end(model);
     model.trace().len() >= run.events.len() && !is_stepping
 }
 
@@ -142,7 +142,7 @@ pub fn update(model: &mut Model, msg: Msg) {
                 model.update(msg.clone());
                 // The start and end of a partition are turns without an event.
                 if msg == Msg::Run || model.position() == before || model.trace().len() != events {
-                    break note(model, Deed::Stepped);
+                    break note(model, LastAction::Stepped);
                 }
             }
         }
@@ -159,7 +159,7 @@ pub fn update(model: &mut Model, msg: Msg) {
 
 /// Loads `spec` and advances to its end, as a single undo step.
 fn load(model: &mut Model, spec: &RunSpec) {
-    let earlier = Earlier::of(model);
+    let earlier = UndoEntry::of(model);
     (model.pace, model.effect, model.debris.gesture) = (Pace::Still, None, gesture::Gesture::default());
     (model.view.selection, model.view.second) = (Selection::Nothing, None);
     model.debris.last = None;
@@ -189,7 +189,7 @@ fn set_plan(model: &mut Model, plan: &Plan) {
     set(model, plan.applied_to(&own_settings(model)));
 }
 
-fn flip(model: &mut Model, before: &Study, fault: &str, is_held: bool) {
+fn flip(model: &mut Model, before: &AnalysedRun, fault: &str, is_held: bool) {
     let mut settings = own_settings(model);
     if before.rescued_from.is_some_and(|it| model.debris.ticks.contains(&it)) {
         settings = Plan::default().applied_to(&settings);
@@ -204,16 +204,16 @@ fn flip(model: &mut Model, before: &Study, fault: &str, is_held: bool) {
         choose_clock(model, (!is_held).then_some(Clock::Vector));
     }
     if study(model).is_some_and(|now| sentences::verdict(&now) == sentences::verdict(before)) {
-        note(model, Deed::FlippedInVain);
+        note(model, LastAction::FlippedInVain);
     }
 }
 
 /// Adds a message to the run. If this saves Draco, the active fault may be marked as overcome.
-pub fn add(model: &mut Model, added: Added) {
+pub fn add(model: &mut Model, added: AddedMessage) {
     let Some(before) = study(model) else { return };
     set_plan(model, &before.run.plan_with(added));
     let has_earned = study(model).and_then(|it| it.rescued_from).is_some_and(|fault| tick(model, fault));
-    note(model, if has_earned { Deed::Earned } else { Deed::Added });
+    note(model, if has_earned { LastAction::Earned } else { LastAction::Added });
 }
 
 /// Adds the network partition, or removes it if present.
@@ -235,7 +235,7 @@ pub fn select(model: &mut Model, event: Option<EventId>) {
     {
         tick(model, SECURE);
         choose_clock(model, Some(Clock::Vector));
-        note(model, Deed::FoundForgery);
+        note(model, LastAction::FoundForgery);
     }
 }
 
@@ -250,7 +250,7 @@ fn selected(model: &Model) -> Option<EventId> {
 /// changing the causal cone or the A and B labels.
 fn guess(model: &Model, run: &Run) -> Option<EventId> {
     let is_found =
-        last_deed(model) == Some(Deed::FoundForgery) && selected(model) == run.first_wrong_vector();
+        last_deed(model) == Some(LastAction::FoundForgery) && selected(model) == run.first_wrong_vector();
     selected(model).filter(|_| is_found || asks_for_forgery(model, run))
 }
 
@@ -270,7 +270,7 @@ fn asks_for_forgery(model: &Model, run: &Run) -> bool {
     run.faults() == [SECURE]
         && run.is_saved()
         && run.first_wrong_vector().is_some()
-        && last_deed(model) != Some(Deed::FoundForgery)
+        && last_deed(model) != Some(LastAction::FoundForgery)
 }
 
 /// Returns the clock whose timestamps are shown, if any.
@@ -307,21 +307,21 @@ fn next_fault(model: &Model) -> Option<&'static str> {
 
 /// Handles a click on the caption's button. Except for `OwnRun`, every target loads a run with at most one
 /// fault and no added messages or partition.
-pub fn go_on(model: &mut Model, to: Onward) {
+pub fn go_on(model: &mut Model, to: CaptionTarget) {
     let (fault, clock) = match to {
-        Onward::OwnRun => return set(model, own_settings(model)),
-        Onward::Inquiry(inquiry) => (Some("reliable"), Some(inquiry.clock)),
-        Onward::NextFault => {
+        CaptionTarget::OwnRun => return set(model, own_settings(model)),
+        CaptionTarget::Inquiry(inquiry) => (Some("reliable"), Some(inquiry.clock)),
+        CaptionTarget::NextFault => {
             (next_fault(model), (next_fault(model) == Some(SECURE)).then_some(Clock::Vector))
         }
-        Onward::Harness => (None, None),
+        CaptionTarget::Harness => (None, None),
     };
     let mut settings = Settings::default();
     settings.assume.extend(fault.map(|fault| (fault.to_owned(), false)));
     set(model, settings);
     choose_clock(model, clock);
-    if let Onward::Inquiry(Inquiry { has_arrows, .. }) = to {
-        note(model, Deed::Inquired { has_arrows });
+    if let CaptionTarget::Inquiry(Inquiry { has_arrows, .. }) = to {
+        note(model, LastAction::Inquired { has_arrows });
     }
 }
 

@@ -13,7 +13,7 @@ use crate::{Model, Msg, Pace, Until};
 const MAX_CHANGES: usize = 100;
 
 /// An entry of the undo stack: the run and its position before a change.
-pub(crate) struct Earlier {
+pub(crate) struct UndoEntry {
     lesson: &'static str,
     run: RunSpec,
     position: Position,
@@ -22,7 +22,7 @@ pub(crate) struct Earlier {
     is_before_reset: bool,
 }
 
-impl Earlier {
+impl UndoEntry {
     /// Captures the current run for undoing. Returns `None` outside the Lab.
     pub(crate) fn of(model: &Model) -> Option<Self> {
         (!model.is_guided()).then(|| Self {
@@ -41,7 +41,7 @@ impl Earlier {
 }
 
 /// Pushes `earlier` onto the undo stack if it differs from the current run.
-pub(crate) fn keep(model: &mut Model, earlier: Option<Earlier>) {
+pub(crate) fn keep(model: &mut Model, earlier: Option<UndoEntry>) {
     model.undo.extend(earlier.filter(|it| !model.session.is_run_of(&it.run)));
     if model.undo.len() > MAX_CHANGES {
         model.undo.remove(0);

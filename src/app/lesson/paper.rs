@@ -145,13 +145,13 @@ pub fn note(lesson: &StagedLesson, place: usize, size: (f64, f64)) -> Option<Pri
 }
 
 /// The size in pixels of the vertical picture in a lesson's notes, or `None` for a printed sheet.
-type Upright = Option<(f64, f64)>;
+type NotesPictureSize = Option<(f64, f64)>;
 
 fn worded_for_paper(
     lesson: &StagedLesson,
     place: usize,
     print: Print,
-    upright: Upright,
+    upright: NotesPictureSize,
 ) -> Option<PrintedStep> {
     let mut printed = as_on_screen(lesson, place, print, upright)?;
     let replies = printed.choices.iter_mut().map(|choice| &mut choice.reply);
@@ -172,7 +172,7 @@ fn worded_for_paper(
 }
 
 /// Prepares a step for printing with its on-screen wording unchanged.
-fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print, upright: Upright) -> Option<PrintedStep> {
+fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print, upright: NotesPictureSize) -> Option<PrintedStep> {
     let step = lesson.lesson.steps.get(place)?;
     let mut printed = PrintedStep {
         heading: step.heading.clone(),
@@ -288,7 +288,7 @@ fn of_figure(
     step: &Step,
     figure: &Figure,
     print: Print,
-    upright: Upright,
+    upright: NotesPictureSize,
 ) -> PrintedStep {
     let size = upright.unwrap_or_else(|| (WIDTH, height(figure.trace.nodes())));
     printed.picture = log_figure::of_step(figure, size, upright.is_some(), print == Print::Key);

@@ -45,9 +45,9 @@ impl DialValue for Named {
 
 /// The non-default assumptions and dial values, as stored in a link.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub(super) struct Set<D>(Vec<(String, bool)>, Vec<(String, D)>);
+pub(super) struct LinkSettings<D>(Vec<(String, bool)>, Vec<(String, D)>);
 
-impl<D: DialValue> Set<D> {
+impl<D: DialValue> LinkSettings<D> {
     pub(super) fn of(spec: &RunSpec, settings: &Settings) -> Self {
         let dial = |(name, value): (&String, &i64)| (name.clone(), D::write(spec, name, *value));
         Self(settings.assume.clone().into_iter().collect(), settings.dials.iter().map(dial).collect())

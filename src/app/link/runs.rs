@@ -11,7 +11,7 @@ use lightcone_engine::sim::Action;
 use lightcone_words::say;
 use serde::{Deserialize, Serialize};
 
-use super::dial_value::{DialValue, Set};
+use super::dial_value::{DialValue, LinkSettings};
 use super::{BadLink, MAX_TURN, axis_number, read_axis, read_tape};
 use crate::comparing::{Beside, ComparedRunSource, ComparedRunSpec, MAX_BESIDE};
 use crate::view::View;
@@ -30,7 +30,7 @@ pub(super) struct Runs<D> {
 struct Run<D> {
     name: String,
     seed: u64,
-    set: Set<D>,
+    set: LinkSettings<D>,
     tape: Vec<Action>,
 }
 
@@ -42,7 +42,7 @@ impl<D: DialValue> Runs<D> {
             ComparedRunSource::Scene { seed, settings, tape } => Some(Run {
                 name: compared.name.clone(),
                 seed: seed.0,
-                set: Set::of(spec, settings),
+                set: LinkSettings::of(spec, settings),
                 tape: tape.actions().to_vec(),
             }),
             ComparedRunSource::Execution(_) => None,

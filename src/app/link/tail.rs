@@ -44,27 +44,27 @@ pub(crate) fn pack_with_view<T: Serialize, D: DialValue>(value: &T, view: &View,
 #[expect(private_bounds, reason = "the versions are known to links alone")]
 pub(crate) fn unpack_with_view<T: DeserializeOwned, D: DialValue>(
     packed: &[u8],
-) -> Result<(T, Further<D>), BadLink> {
+) -> Result<(T, ViewSections<D>), BadLink> {
     let why = match unpack::<T>(packed) {
-        Ok(value) => return Ok((value, Further::default())),
+        Ok(value) => return Ok((value, ViewSections::default())),
         Err(why) => why,
     };
     if let Ok((value, tail)) = unpack::<(T, Tail)>(packed) {
-        return Ok((value, Further(tail, Marks::default(), Runs::default())));
+        return Ok((value, ViewSections(tail, Marks::default(), Runs::default())));
     }
     if let Ok((value, tail, marks)) = unpack::<(T, Tail, Marks)>(packed) {
-        return Ok((value, Further(tail, marks, Runs::default())));
+        return Ok((value, ViewSections(tail, marks, Runs::default())));
     }
     let (value, tail, marks, runs) = unpack::<(T, Tail, Marks, Runs<D>)>(packed).map_err(|_| why)?;
-    Ok((value, Further(tail, marks, runs)))
+    Ok((value, ViewSections(tail, marks, runs)))
 }
 
 /// The optional view sections that follow the version 1 fields of a link or saved session.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Further<D>(Tail, Marks, Runs<D>);
+pub(crate) struct ViewSections<D>(Tail, Marks, Runs<D>);
 
 #[expect(private_bounds, reason = "the versions are known to links alone")]
-impl<D: DialValue> Further<D> {
+impl<D: DialValue> ViewSections<D> {
     /// Validates the optional view sections and applies them to `view`.
     pub(crate) fn check(self, view: &mut View, spec: &RunSpec) -> Result<(), BadLink> {
         self.0.check(view, spec.setup().nodes_most())?;

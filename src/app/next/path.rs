@@ -5,7 +5,7 @@ use lightcone_course::lesson::syllabus::single_puzzles::SinglePuzzle;
 use lightcone_course::lesson::syllabus::{self, Recap};
 use lightcone_words::{english, say};
 
-use super::Thing;
+use super::PathItem;
 use crate::{Progress, titles};
 
 const PATH: &str = include_str!("../next.txt");
@@ -26,7 +26,7 @@ pub struct PathPart {
     /// The lesson ID and step ID of the incident that the part features, if any.
     pub incident: Option<(&'static str, &'static str)>,
     /// The part's activities, in order.
-    pub things: Vec<Thing>,
+    pub things: Vec<PathItem>,
 }
 
 /// A learning outcome: a skill that the module teaches and tests.
@@ -64,7 +64,7 @@ pub fn parts() -> Vec<PathPart> {
             let (id, incident) = rest.split_once(' ').unwrap_or((rest, ""));
             parts.push(PathPart { id, incident: incident.split_once('/'), things: Vec::new() });
         } else if let Some(part) = parts.last_mut() {
-            part.things.extend(Thing::parse(line));
+            part.things.extend(PathItem::parse(line));
         }
     }
     parts
@@ -93,11 +93,11 @@ pub fn ready_courses() -> Vec<(String, String)> {
 
 /// Returns the lesson ID that represents an activity in a teacher's course. Dares and the Lab earn no points
 /// and have none.
-fn listed_id(thing: Thing) -> Option<String> {
+fn listed_id(thing: PathItem) -> Option<String> {
     match thing {
-        Thing::Lesson(id) => Some(id.to_owned()),
-        Thing::Puzzle(id) => Some(single(id)?.id().to_owned()),
-        Thing::Problem(kind) => Some(["practice-", kind.id()].concat()),
+        PathItem::Lesson(id) => Some(id.to_owned()),
+        PathItem::Puzzle(id) => Some(single(id)?.id().to_owned()),
+        PathItem::Problem(kind) => Some(["practice-", kind.id()].concat()),
         _ => None,
     }
 }
@@ -109,14 +109,14 @@ fn single(id: &str) -> Option<SinglePuzzle> {
 }
 
 /// Returns the estimated duration of an activity, in minutes.
-pub fn minutes(thing: Thing) -> usize {
+pub fn minutes(thing: PathItem) -> usize {
     match thing {
-        Thing::Lesson(id) => syllabus::minutes(syllabus::find(id)),
-        Thing::Puzzle(id) => single(id).map_or(0, |single| syllabus::minutes([&single.topic("")])),
-        Thing::Problem(_) => PROBLEM_MINUTES,
-        Thing::Dare(_) => DARE_MINUTES,
-        Thing::Lab => LAB_MINUTES,
-        Thing::Recap(_) | Thing::Map => 0,
+        PathItem::Lesson(id) => syllabus::minutes(syllabus::find(id)),
+        PathItem::Puzzle(id) => single(id).map_or(0, |single| syllabus::minutes([&single.topic("")])),
+        PathItem::Problem(_) => PROBLEM_MINUTES,
+        PathItem::Dare(_) => DARE_MINUTES,
+        PathItem::Lab => LAB_MINUTES,
+        PathItem::Recap(_) | PathItem::Map => 0,
     }
 }
 

@@ -8,7 +8,7 @@ use lightcone_engine::base::{EventId, LinkId, MessageId, NodeId, TrueTime};
 use lightcone_engine::sim::{
     EventKind, FateEntry, FateUnit, ForeignEvent, ForeignMessage, Outcome, Span, SpanKind, Trace,
 };
-use lightcone_exercises::{Broken, Kind, Partition, Run};
+use lightcone_exercises::{FailedClaim, Kind, Partition, Run};
 use lightcone_words::say;
 
 use crate::figure;
@@ -122,7 +122,7 @@ fn add_partition(
 ///
 /// The scale does not depend on `steps`. A narrow picture uses a vertical layout.
 #[must_use]
-pub fn svg(broken: &Broken, steps: usize, look: (f64, Theme)) -> String {
+pub fn svg(broken: &FailedClaim, steps: usize, look: (f64, Theme)) -> String {
     run_svg(&broken.run, &format!("{} {}", broken.claim, broken.why), steps, look)
 }
 

@@ -6,7 +6,7 @@ use lightcone_analysis::lettered::is_lettered;
 use lightcone_analysis::{Causality, Stamps};
 use lightcone_course::lesson::Figure;
 use lightcone_diagram as diagram;
-use lightcone_diagram::lettered::{Cell, Lettered, Target, Viewport};
+use lightcone_diagram::lettered::{Cell, EventDiagram, Target, Viewport};
 use lightcone_diagram::text::{self, TextView};
 use lightcone_diagram::{Axis, Picture, Selection, Source, Theme, Window, svg};
 use lightcone_engine::base::EventId;
@@ -59,7 +59,7 @@ const LETTERED_GAP: f64 = 170.0;
 /// Draws a trace with named events or cuts as the Draw screen does. Returns `None` for any other trace.
 fn lettered(title: &str, trace: &Trace, form: &Form, height: f64) -> Option<diagram::Drawing> {
     let mut figure =
-        is_lettered(trace).then(|| Lettered { title: title.to_owned(), ..Lettered::of_trace(trace) })?;
+        is_lettered(trace).then(|| EventDiagram { title: title.to_owned(), ..EventDiagram::of_trace(trace) })?;
     let (causality, stamps) = (Causality::of(trace), Stamps::of(trace));
     match form.clock {
         None => {}
@@ -165,7 +165,7 @@ const EVENT_HEIGHT: f64 = 34.0;
 pub fn text(trace: &Trace, axis: Axis) -> String {
     let mut lines = with_trace(trace, axis, |source| text::write(source, &TextView::default()));
     if is_lettered(trace) {
-        let figure = Lettered::of_trace(trace);
+        let figure = EventDiagram::of_trace(trace);
         let named =
             (0..trace.len()).filter(|&event| !figure.events[event].name.is_empty()).map(Target::Event);
         let cuts = (0..figure.cuts.len()).map(|cut| Target::Cut(cut, None));

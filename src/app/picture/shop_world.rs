@@ -4,7 +4,7 @@
 use lightcone_course::scenes::shop::{
     self, ANN, BANK, Defence, Kind, Ledger, MarkKind, Order, Outcome, Parcel, SHOP, THINK,
 };
-use lightcone_diagram::network::large::{self, Cargo, Dressing, Fuse, Glyph, Mover, Packing, Popup};
+use lightcone_diagram::network::large::{self, MessageStyle, Decorations, Fuse, Glyph, Mover, MessageShape, Popup};
 use lightcone_diagram::network::{NetworkView, PacketMark, World, WorldView};
 use lightcone_diagram::shape::{Point, Shape, Style};
 use lightcone_diagram::{Colour, Drawing, Hit, Tone};
@@ -136,7 +136,7 @@ fn dressed(
     focus: Option<Focus<'_>>,
 ) -> World {
     let worn = BADGES.into_iter().filter(|(defence, ..)| ledger.switches().has(*defence));
-    let dressing = Dressing {
+    let dressing = Decorations {
         now,
         crossing: THINK,
         icons: &[Icon::Woman, Icon::Shop, Icon::Bank],
@@ -153,12 +153,12 @@ fn dressed(
     large::dressed(engine, view, &dressing)
 }
 
-fn cargo(parcel: &Parcel) -> Cargo {
+fn cargo(parcel: &Parcel) -> MessageStyle {
     let packing = match parcel.kind {
-        Kind::Goods if parcel.is_compressed => Packing::SmallParcel,
-        Kind::Goods => Packing::Parcel,
-        _ if parcel.is_batched => Packing::Batch,
-        _ => Packing::Chip,
+        Kind::Goods if parcel.is_compressed => MessageShape::SmallParcel,
+        Kind::Goods => MessageShape::Parcel,
+        _ if parcel.is_batched => MessageShape::Batch,
+        _ => MessageShape::Chip,
     };
     let text = match (parcel.attack, parcel.kind) {
         (Some(attack), _) => format!("{} {}", attack.text(), parcel.order),
@@ -171,7 +171,7 @@ fn cargo(parcel: &Parcel) -> Cargo {
         false => Tone::Stage(if parcel.is_retry { Colour::Yellow } else { Colour::Violet }),
     };
     let badges = [parcel.is_keyed.then_some(Glyph::Key), parcel.is_signed.then_some(Glyph::Seal)];
-    Cargo {
+    MessageStyle {
         text,
         tone,
         packing,

@@ -12,7 +12,7 @@ use lightcone_engine::base::{Duration, EventId, MessageId, NodeId};
 use lightcone_engine::sim::{EventKind, Trace};
 use lightcone_words::say;
 
-use super::{Opened, Round, find_order, labels, saved};
+use super::{OpenOrder, Round, find_order, labels, saved};
 
 /// The time span of the small order diagram below the tiles.
 const SPAN: Duration = Duration::millis(3_600);
@@ -21,7 +21,7 @@ const OPEN_SPAN: Duration = Duration::secs(4);
 /// Maximum number of attempts drawn in the small order diagram.
 const TRIES: usize = 2;
 
-pub(super) fn exchange(round: &Round, number: u32, opened: Option<Opened>) -> Option<Exchange> {
+pub(super) fn exchange(round: &Round, number: u32, opened: Option<OpenOrder>) -> Option<Exchange> {
     let (trace, ledger) = round.preview();
     let order = find_order(ledger, number)?;
     let tries = opened.is_none().then(|| decisive_tries(trace, ledger, order, latest_loss(round, number)));

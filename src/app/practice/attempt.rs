@@ -1,6 +1,6 @@
 //! Turns taps, drags and typing into changes to a practice answer, and chooses the feedback.
 
-use lightcone_analysis::practice::{Answer, Mistake, Problem, Slip, Task, is_marker};
+use lightcone_analysis::practice::{Answer, Mistake, Problem, MistakeKind, Task, is_marker};
 use lightcone_diagram::lettered::{Gesture, Place, Target};
 use lightcone_words::say;
 
@@ -110,7 +110,7 @@ impl Attempt {
     pub fn verdict(&self) -> Option<bool> {
         match &self.feedback {
             Feedback::Right => Some(true),
-            Feedback::Mistake(mistake) if mistake.slip != Slip::Unfinished => Some(false),
+            Feedback::Mistake(mistake) if mistake.slip != MistakeKind::Unfinished => Some(false),
             _ => None,
         }
     }

@@ -19,7 +19,7 @@ const MAX_WORD: usize = 3;
 const BAR: u32 = 3;
 
 /// A parse error: the one-based line number (0 for the whole input) and a message.
-type Refusal = (usize, String);
+type LineError = (usize, String);
 
 /// Returns the numbered lines of `source`, without comments, blank lines and table borders.
 fn lines(source: &str) -> impl Iterator<Item = (usize, &str)> {
@@ -45,7 +45,7 @@ fn add_name(names: &mut Vec<String>, name: &str) -> Result<(), String> {
 }
 
 /// Parses Raft logs from lines such as `S1: 5 6 7`.
-pub(super) fn logs(source: &str) -> Result<Problem, Refusal> {
+pub(super) fn logs(source: &str) -> Result<Problem, LineError> {
     let (mut names, mut logs) = (Vec::new(), Vec::new());
     let size =
         |line: usize| (line, say!("practice.given.logs-size", servers = MAX_SERVERS, entries = MAX_ENTRIES));
@@ -104,7 +104,7 @@ fn add_log(found: &str, names: &mut Vec<String>, logs: &mut Vec<Vec<u32>>) -> Re
 }
 
 /// Parses a history from lines such as `P1: W(x)1 R(y)0`, or `P1: W(x)1 from 0 to 3` with times.
-pub(super) fn history(source: &str) -> Result<Problem, Refusal> {
+pub(super) fn history(source: &str) -> Result<Problem, LineError> {
     let (mut names, mut numbers, mut all) = (Vec::new(), Vec::new(), Vec::new());
     let size = |line: usize| {
         (line, say!("practice.given.history-size", operations = MAX_OPERATIONS, processes = MAX_PROCESSES))

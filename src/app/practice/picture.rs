@@ -2,9 +2,9 @@
 
 use lightcone_analysis::Causality;
 use lightcone_analysis::lettered::Run;
-use lightcone_analysis::practice::{Answer, Kind, Problem, Property, Slip, Task, is_marker, recorded_cut};
+use lightcone_analysis::practice::{Answer, Kind, Problem, Property, MistakeKind, Task, is_marker, recorded_cut};
 use lightcone_diagram::instruments::{Rect, Sheet};
-use lightcone_diagram::lettered::{Arrow, Cell, CutLine, End, Layout, Lettered, Span, Target, Viewport};
+use lightcone_diagram::lettered::{Arrow, Cell, CutLine, End, Layout, EventDiagram, Span, Target, Viewport};
 use lightcone_diagram::shape::{Drawing, Point};
 use lightcone_diagram::theme::{Colour, Tone};
 use lightcone_words::say;
@@ -83,10 +83,10 @@ fn hidden_arrows(layout: &Layout) -> usize {
 
 impl Attempt {
     /// Builds the diagram of the problem, the displayed answer and any grading marks.
-    pub fn figure(&self) -> Lettered {
+    pub fn figure(&self) -> EventDiagram {
         let answer = self.shown();
         let run = if let Answer::Run(run) = &answer { run } else { &self.problem.run };
-        let mut figure = Lettered { title: self.problem.heading(), ..Lettered::of_run(run) };
+        let mut figure = EventDiagram { title: self.problem.heading(), ..EventDiagram::of_run(run) };
         let causality = || Causality::of(&run.trace());
         match (&self.problem.task, &answer) {
             (_, Answer::Stamps(stamps)) => {
@@ -152,7 +152,7 @@ impl Attempt {
 
     /// Draws the waits of a hold-back problem. Sends always show their vectors, and arrivals show their
     /// process's vector if it explains a mistake.
-    fn show_waits(&self, figure: &mut Lettered, waits: &[(usize, usize)]) {
+    fn show_waits(&self, figure: &mut EventDiagram, waits: &[(usize, usize)]) {
         let run = &self.problem.run;
         colour_by_send(figure, run);
         for (event, vector) in self.problem.vectors().into_iter().enumerate() {
@@ -178,7 +178,7 @@ impl Attempt {
         self.tail.into_iter().for_each(|tail| figure.events[tail].tone = Some(Tone::Accent));
     }
 
-    fn show_arrows(&self, figure: &mut Lettered, arrows: &[(usize, usize)]) {
+    fn show_arrows(&self, figure: &mut EventDiagram, arrows: &[(usize, usize)]) {
         figure.arrows =
             arrows.iter().map(|&(from, to)| Arrow::new(End::Event(from), End::Event(to))).collect();
         let Some(tail) = self.tail.or_else(|| event_at(self.drag?.0)) else { return };
@@ -192,7 +192,7 @@ impl Attempt {
         }
     }
 
-    fn show_cut(&self, figure: &mut Lettered, given: &[usize], counts: &[usize]) {
+    fn show_cut(&self, figure: &mut EventDiagram, given: &[usize], counts: &[usize]) {
         let held = self.drag.map(|(from, to)| (from.lane, to.position.at));
         let mut cut =
             CutLine { has_handles: self.feedback != Feedback::Key, held, ..cut_line(counts, Tone::Accent) };
@@ -209,7 +209,7 @@ impl Attempt {
 
     /// Highlights a mistake and its evidence in `figure`. For a correct construction, highlights the events
     /// that solve it, or numbers a total order.
-    pub fn show_marking(&self, figure: &mut Lettered) {
+    pub fn show_marking(&self, figure: &mut EventDiagram) {
         if let (Feedback::Right, Task::Construct(Property::OneChain), Answer::Run(run)) =
             (&self.feedback, &self.problem.task, &self.answer)
         {
@@ -230,7 +230,7 @@ impl Attempt {
         // their own colour.
         let column = |event: &usize| figure.events.get(*event).map(|dot| dot.at);
         let is_future = matches!(self.problem.task, Task::Relation(..))
-            && mistake.slip != Slip::MissedChain
+            && mistake.slip != MistakeKind::MissedChain
             && mistake.evidence.iter().any(|event| column(event) > mistake.events.first().and_then(column));
         let evidence = if is_future { Tone::Future } else { EVIDENCE };
         for (events, tone) in [(&both, evidence), (&mistake.events, WRONG)] {
@@ -250,7 +250,7 @@ impl Attempt {
 
 /// Colours the events that solve a construction problem and the arrows between them, and draws a ring around
 /// the first.
-fn show_witness(figure: &mut Lettered, events: &[usize]) {
+fn show_witness(figure: &mut EventDiagram, events: &[usize]) {
     let is_part = |end: End| matches!(end, End::Event(event) if events.contains(&event));
     for arrow in figure.arrows.iter_mut().filter(|arrow| is_part(arrow.from) && is_part(arrow.to)) {
         arrow.tone = CHOSEN;
@@ -264,7 +264,7 @@ fn cut_line(counts: &[usize], tone: Tone) -> CutLine {
     CutLine { name: String::new(), counts: counts.to_vec(), tone, has_handles: false, held: None }
 }
 
-fn show_markers(figure: &mut Lettered, run: &Run) {
+fn show_markers(figure: &mut EventDiagram, run: &Run) {
     for (arrow, message) in
         figure.arrows.iter_mut().zip(&run.messages).filter(|(_, message)| is_marker(message))
     {
@@ -276,7 +276,7 @@ fn show_markers(figure: &mut Lettered, run: &Run) {
 }
 
 /// Gives all arrows of a multicast the same colour, avoiding the colours used for grading.
-fn colour_by_send(figure: &mut Lettered, run: &Run) {
+fn colour_by_send(figure: &mut EventDiagram, run: &Run) {
     const TONES: [Tone; 5] =
         [Tone::Accent, Tone::Future, Tone::Ink, Tone::Stage(Colour::Magenta), Tone::Concurrent];
     let is_send = |event: &usize| run.messages.iter().any(|message| message.from == *event);
@@ -286,7 +286,7 @@ fn colour_by_send(figure: &mut Lettered, run: &Run) {
 }
 
 /// Highlights the messages for which `is_chosen(send, receive)` is true.
-fn choose(figure: &mut Lettered, run: &Run, is_chosen: &dyn Fn(usize, usize) -> bool) {
+fn choose(figure: &mut EventDiagram, run: &Run, is_chosen: &dyn Fn(usize, usize) -> bool) {
     for (arrow, message) in
         figure.arrows.iter_mut().zip(&run.messages).filter(|(_, message)| is_chosen(message.from, message.to))
     {

@@ -1,6 +1,6 @@
 //! Draws history and Raft log problems, and handles taps on their parts.
 
-use lightcone_analysis::practice::{Answer, Slip, Task, log_part};
+use lightcone_analysis::practice::{Answer, MistakeKind, Task, log_part};
 use lightcone_diagram::instruments::{PartLook, Sheet, given_history, given_logs};
 
 use super::attempt::toggle;
@@ -26,7 +26,7 @@ impl Attempt {
             (Task::History(all), Answer::History { holds, chosen }) => {
                 let order = match mistake.map(|it| (it.slip, &it.evidence)) {
                     // The evidence is a valid ordering or a causal chain.
-                    Some((Slip::Unconstrained | Slip::MissedChain, evidence)) => &evidence[..],
+                    Some((MistakeKind::Unconstrained | MistakeKind::MissedChain, evidence)) => &evidence[..],
                     _ if holds[1] == Some(false) => &[],
                     _ => chosen,
                 };

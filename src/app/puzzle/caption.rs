@@ -1,11 +1,11 @@
 //! The texts of a game: the caption above the board, and descriptions of moves.
 
-use lightcone_course::board::{Column, Move, Verb};
+use lightcone_course::board::{Column, Move, MoveKind};
 use lightcone_course::explore::solver::Verdict;
 use lightcone_engine::base::NodeId;
 use lightcone_words::say;
 
-use super::{CureStatus, Game, Next, Phase, Proof, Round};
+use super::{FixStatus, Game, Next, Phase, Proof, Round};
 
 /// The caption shown above a game's board.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -102,15 +102,15 @@ impl Game {
                     self.spec.as_ref().zip(self.cure()).map(|(spec, cure)| spec.cures[cure].patch.clone());
                 Caption { html: patch.unwrap_or_default(), ..plain(say!("duel.patch-replay"), "") }
             }
-            Some(CureStatus::Open | CureStatus::OtherOrder) if self.round() == Round::Patch => {
+            Some(FixStatus::Open | FixStatus::OtherOrder) if self.round() == Round::Patch => {
                 plain(say!("duel.patch-stops"), say!("duel.another-breaks"))
             }
             _ if self.is_running() => plain(say!("puzzle.replay"), self.last_told()),
             None => plain(unharmed, say!("puzzle.searching-all")),
-            Some(CureStatus::Unproven(why)) => plain(unharmed, why),
-            Some(CureStatus::Holds(proof)) => proof.caption(),
-            Some(CureStatus::Refuted(why)) => plain(unharmed, say!("puzzle.yet-fails", why)),
-            Some(CureStatus::Open | CureStatus::OtherOrder | CureStatus::SameOrder) => {
+            Some(FixStatus::Unproven(why)) => plain(unharmed, why),
+            Some(FixStatus::Holds(proof)) => proof.caption(),
+            Some(FixStatus::Refuted(why)) => plain(unharmed, say!("puzzle.yet-fails", why)),
+            Some(FixStatus::Open | FixStatus::OtherOrder | FixStatus::SameOrder) => {
                 plain(unharmed, say!("puzzle.another-order"))
             }
         }
@@ -118,15 +118,15 @@ impl Game {
 
     fn of_play(&self) -> Caption {
         let board = self.board();
-        if let Some(made) = self.hint().filter(|made| self.tool == Verb::Deliver || self.tool == made.verb())
+        if let Some(made) = self.hint().filter(|made| self.tool == MoveKind::Deliver || self.tool == made.verb())
         {
             return plain(say!("puzzle.hint"), say!("puzzle.hint-move", order = self.order(made)));
         }
         match self.tool {
-            Verb::Lose => return plain(say!("puzzle.pick-loss"), ""),
-            Verb::Copy => return plain(say!("puzzle.pick-copy"), say!("puzzle.both-wait")),
-            Verb::Restart => return plain(say!("puzzle.pick-restart"), ""),
-            Verb::Deliver | Verb::Ring | Verb::Script => {}
+            MoveKind::Lose => return plain(say!("puzzle.pick-loss"), ""),
+            MoveKind::Copy => return plain(say!("puzzle.pick-copy"), say!("puzzle.both-wait")),
+            MoveKind::Restart => return plain(say!("puzzle.pick-restart"), ""),
+            MoveKind::Deliver | MoveKind::Ring | MoveKind::Script => {}
         }
         if let Some(idea) = self.idea().filter(|_| self.hints.is_idea_shown) {
             return Caption { html: idea.to_owned(), ..plain(say!("puzzle.hint"), "") };
@@ -147,7 +147,7 @@ impl Game {
             return plain(say!("duel.find-other"), say!("duel.from-fork"));
         }
         let Some(last) = board.columns().last() else {
-            let is_open = self.cure().and_then(|cure| self.cure_status(cure)) == Some(&CureStatus::Open);
+            let is_open = self.cure().and_then(|cure| self.cure_status(cure)) == Some(&FixStatus::Open);
             return self.of_position().unwrap_or_else(|| match is_open {
                 true if self.round() == Round::Patch => {
                     plain(say!("duel.find-other"), say!("puzzle.nothing-arrives"))

@@ -1,7 +1,7 @@
 //! Continuations: automatic play up to a failure that the player cannot reach, because the run never ends or
 //! exceeds the move budget.
 
-use lightcone_course::board::{Close, Continuation, MAX_MOVES, Move, Verb};
+use lightcone_course::board::{FailureEnding, Continuation, MAX_MOVES, Move, MoveKind};
 use lightcone_course::explore::solver::Verdict;
 
 use super::played::Played;
@@ -12,7 +12,7 @@ pub(super) struct Continued {
     /// The game's phase before the automatic continuation.
     phase: Phase,
     moves: Vec<Move>,
-    close: Close,
+    close: FailureEnding,
 }
 
 impl Game {
@@ -45,7 +45,7 @@ impl Game {
     pub(super) fn continue_cure(&mut self) {
         let is_over = match self.phase {
             Phase::Replay => !self.is_running(),
-            Phase::Playing => self.board().offers().iter().all(|offer| offer.verb() != Verb::Deliver),
+            Phase::Playing => self.board().offers().iter().all(|offer| offer.verb() != MoveKind::Deliver),
             Phase::Healthy | Phase::Continuation => false,
         };
         let solver =
@@ -53,7 +53,7 @@ impl Game {
         let run = solver.and_then(|solver| solver.continuation(self.board()));
         // Leave the failure to the player if it can still be reached with legal moves.
         let is_own = |run: &Continuation| {
-            run.close == Close::Halt
+            run.close == FailureEnding::Halt
                 && self.phase == Phase::Playing
                 && self.board().after(&[self.board().moves(), run.rest.clone()].concat()).is_ok()
         };

@@ -2,12 +2,12 @@
 //! games.
 
 use lightcone_course::board::MAX_MOVES;
-use lightcone_course::puzzle::{CureVerdict, Referee};
+use lightcone_course::puzzle::{FixVerdict, FixVerifier};
 use lightcone_words::say;
 
 /// Whether an offered fix holds, or else how it fails.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum CureStatus {
+pub enum FixStatus {
     /// The player's winning moves also break the fix.
     SameOrder,
     /// A different sequence of moves breaks the fix, and the player has yet to find it.
@@ -43,28 +43,28 @@ impl Proof {
         Self { lead: lead.to_owned(), bounds: bounds.trim_start().to_owned() }
     }
 
-    pub(super) fn of_cure(referee: &Referee, verdict: &str) -> Self {
+    pub(super) fn of_cure(referee: &FixVerifier, verdict: &str) -> Self {
         Self::of(referee.own_limit().is_some(), verdict, say!("puzzle.holds"))
     }
 }
 
-impl CureStatus {
-    pub(super) fn of(referee: &Referee, verdict: CureVerdict) -> Self {
+impl FixStatus {
+    pub(super) fn of(referee: &FixVerifier, verdict: FixVerdict) -> Self {
         match verdict {
-            CureVerdict::Holds(bounds) => Self::Holds(Proof::of_cure(referee, &bounds)),
+            FixVerdict::Holds(bounds) => Self::Holds(Proof::of_cure(referee, &bounds)),
             // Searches after the first use other checks or inputs than the board, so the player cannot
             // reproduce this.
-            CureVerdict::Broken(attack) if referee.passed() > 0 => {
+            FixVerdict::Broken(attack) if referee.passed() > 0 => {
                 let harm = attack.end.harm().map(|harm| harm.what).unwrap_or_default();
                 Self::Refuted([attack.setting, harm].join(" ").trim().to_owned())
             }
-            CureVerdict::Broken(attack) if attack.run.length() > MAX_MOVES => {
+            FixVerdict::Broken(attack) if attack.run.length() > MAX_MOVES => {
                 Self::Refuted(say!("puzzle.long-run", moves = attack.run.length()))
             }
-            CureVerdict::Broken(_) => Self::Open,
-            CureVerdict::Missed(why) => Self::Refuted(why),
-            CureVerdict::Undecided(why) => Self::Unproven(why),
-            CureVerdict::Refused(mistake) => Self::Unproven(mistake.what),
+            FixVerdict::Broken(_) => Self::Open,
+            FixVerdict::Missed(why) => Self::Refuted(why),
+            FixVerdict::Undecided(why) => Self::Unproven(why),
+            FixVerdict::Refused(mistake) => Self::Unproven(mistake.what),
         }
     }
 }

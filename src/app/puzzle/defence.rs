@@ -5,8 +5,8 @@ mod caption;
 mod checklist;
 
 use lightcone_course::board::{Board, Move};
-use lightcone_course::lesson::puzzle::{Cure, Version};
-use lightcone_course::puzzle::{Attack, CureVerdict, Referee, Replay, guilty_move, healthy, replayed};
+use lightcone_course::lesson::puzzle::{OfferedFix, Version};
+use lightcone_course::puzzle::{Attack, FixVerdict, FixVerifier, Replay, guilty_move, healthy, replayed};
 
 use super::bands::value_of;
 use super::played::Played;
@@ -23,10 +23,10 @@ pub(super) struct Defence {
     pub(super) version: Version,
     pub(super) is_writing: bool,
     /// The searches that verify the fix, or `None` while it is still a draft.
-    referee: Option<Referee>,
+    referee: Option<FixVerifier>,
     /// The source code of the fix, in the form that is searched.
     text: String,
-    pub(super) verdict: Option<CureVerdict>,
+    pub(super) verdict: Option<FixVerdict>,
     part: Part,
     /// The column of the move blamed for the failure, if the fix is one that the puzzle offers.
     pub(super) guilty: Option<usize>,
@@ -120,7 +120,7 @@ impl Game {
     }
 
     /// Returns the predefined fix that the player has assembled, unless they are writing their own.
-    fn authored(&self) -> Option<&Cure> {
+    fn authored(&self) -> Option<&OfferedFix> {
         self.spec.as_ref()?.cures.get(self.assembled().filter(|_| !self.is_writing())?)
     }
 
@@ -129,7 +129,7 @@ impl Game {
         let Some(spec) = &self.spec else { return };
         let own = self.is_writing().then(|| self.own().unwrap_or(&spec.given.text));
         let text = own.or(self.authored().map(|cure| cure.version.text.as_str()));
-        let referee = text.map(|text| Referee::new(spec, text));
+        let referee = text.map(|text| FixVerifier::new(spec, text));
         if let Some((defence, referee)) = self.defence.as_mut().zip(referee) {
             referee.program().unwrap_or_default().clone_into(&mut defence.text);
             defence.referee = Some(referee);
@@ -154,7 +154,7 @@ impl Game {
         match self.cure() {
             _ if self.program_to_search() != Some(program) => {}
             Some(_) => self.searches.give_up_cure(why),
-            None => self.show_verdict(CureVerdict::Undecided(why)),
+            None => self.show_verdict(FixVerdict::Undecided(why)),
         }
     }
 
@@ -167,25 +167,25 @@ impl Game {
         true
     }
 
-    fn show_verdict(&mut self, verdict: CureVerdict) {
+    fn show_verdict(&mut self, verdict: FixVerdict) {
         let Some(defence) = &mut self.defence else { return };
         defence.verdict = Some(verdict.clone());
-        let has_failed = matches!(verdict, CureVerdict::Broken(_) | CureVerdict::Missed(_));
+        let has_failed = matches!(verdict, FixVerdict::Broken(_) | FixVerdict::Missed(_));
         defence.down =
-            defence.referee.iter().filter(|_| has_failed).flat_map(Referee::down).copied().collect();
+            defence.referee.iter().filter(|_| has_failed).flat_map(FixVerifier::down).copied().collect();
         match verdict {
-            CureVerdict::Holds(_) => self.show_replay(),
-            CureVerdict::Broken(attack) => self.show_attack(&attack),
-            CureVerdict::Missed(_) => {
+            FixVerdict::Holds(_) => self.show_replay(),
+            FixVerdict::Broken(attack) => self.show_attack(&attack),
+            FixVerdict::Missed(_) => {
                 // Use the program with which the goal was checked, in which a node may be down.
                 defence
                     .referee
                     .iter()
-                    .filter_map(Referee::program)
+                    .filter_map(FixVerifier::program)
                     .for_each(|it| it.clone_into(&mut defence.text));
                 self.show(Part::Plain, &|start| healthy(start).moves().into_iter().take(MAX_SHOWN).collect());
             }
-            CureVerdict::Undecided(_) | CureVerdict::Refused(_) => {
+            FixVerdict::Undecided(_) | FixVerdict::Refused(_) => {
                 // Clear the board, since a run of an earlier version would be mistaken for this one's.
                 let (won, given) = (defence.won.clone(), self.spec.as_ref().map(|spec| spec.given.clone()));
                 self.lay(Part::Plain, &won, given.unwrap_or_default());
@@ -274,7 +274,7 @@ impl Game {
     }
 
     fn attack(&self) -> Option<&Attack> {
-        if let CureVerdict::Broken(attack) = self.defence.as_ref()?.verdict.as_ref()? {
+        if let FixVerdict::Broken(attack) = self.defence.as_ref()?.verdict.as_ref()? {
             Some(attack)
         } else {
             None
@@ -313,26 +313,26 @@ impl Game {
             (None, _) if defence.is_writing || self.assembled().is_some() => Next::Try,
             (None, _) if has_slots => Next::Fill,
             (None, _) => Next::Cure,
-            (Some(CureVerdict::Broken(attack)), _) if self.board().columns().len() < attack.run.length() => {
+            (Some(FixVerdict::Broken(attack)), _) if self.board().columns().len() < attack.run.length() => {
                 Next::Harm
             }
             (_, Part::Replay) if self.authored().is_some_and(|cure| !cure.price_run.is_empty()) => {
                 Next::Price
             }
-            (Some(CureVerdict::Holds(_)), _) => Next::Onward,
+            (Some(FixVerdict::Holds(_)), _) => Next::Onward,
             (Some(_), _) => Next::Change,
         }
     }
 
     /// Returns whether the round 3 fix has been verified to hold.
     pub fn is_defended(&self) -> bool {
-        self.defence.as_ref().is_some_and(|defence| matches!(defence.verdict, Some(CureVerdict::Holds(_))))
+        self.defence.as_ref().is_some_and(|defence| matches!(defence.verdict, Some(FixVerdict::Holds(_))))
     }
 
     /// Returns whether the board shows a run of the current version of the fix.
     pub fn is_cure_on_board(&self) -> bool {
         let verdict = self.defence.as_ref().and_then(|defence| defence.verdict.as_ref());
-        matches!(verdict, Some(CureVerdict::Holds(_) | CureVerdict::Broken(_) | CureVerdict::Missed(_)))
+        matches!(verdict, Some(FixVerdict::Holds(_) | FixVerdict::Broken(_) | FixVerdict::Missed(_)))
     }
 }
 

@@ -3,7 +3,7 @@
 use lightcone_course::board::{Board, Move};
 
 use super::played::Played;
-use super::{CureStatus, Game, GameMsg, Phase};
+use super::{FixStatus, Game, GameMsg, Phase};
 
 /// A round of a puzzle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -140,7 +140,7 @@ impl Game {
                 self.duel.patch_win = Some(self.board().clone());
             }
         }
-        let holds = matches!(self.cure().and_then(|cure| self.cure_status(cure)), Some(CureStatus::Holds(_)));
+        let holds = matches!(self.cure().and_then(|cure| self.cure_status(cure)), Some(FixStatus::Holds(_)));
         self.duel.is_cured |= is_own && (holds || self.is_defended());
     }
 
@@ -161,14 +161,14 @@ impl Game {
             return Some(self.next_in(defence));
         }
         let ends =
-            |cure| matches!(self.cure_status(cure), Some(CureStatus::Holds(_) | CureStatus::Unproven(_)));
+            |cure| matches!(self.cure_status(cure), Some(FixStatus::Holds(_) | FixStatus::Unproven(_)));
         let is_cured = spec.cures.iter().all(|cure| cure.is_hidden) || (0..spec.cures.len()).any(ends);
         let (rounds, is_over) = (self.rounds(), self.board().harm().is_some());
         Some(match (self.phase, self.cure().map(|cure| self.cure_status(cure))) {
             (Phase::Healthy, _) if self.is_running() => Next::Skip,
             (Phase::Healthy, _) => Next::Begin,
             (Phase::Replay | Phase::Continuation, Some(None)) => Next::Wait,
-            (Phase::Replay, Some(Some(CureStatus::Open | CureStatus::OtherOrder))) if !is_over => {
+            (Phase::Replay, Some(Some(FixStatus::Open | FixStatus::OtherOrder))) if !is_over => {
                 match (self.selected, self.fork()) {
                     (Some(column), _) => Next::Rewind(column),
                     (None, None) => Next::Wait,

@@ -9,7 +9,7 @@ use lightcone_engine::base::NodeId;
 use lightcone_words::{say, translate};
 
 use super::bands::value_of;
-use super::{CureStatus, Game, Phase};
+use super::{FixStatus, Game, Phase};
 use crate::picture::cast;
 
 /// Node icons that also serve as the outcome picture of a puzzle that specifies none.
@@ -57,7 +57,7 @@ impl Game {
 
     /// Returns whether the board has finished replaying the player's attack on a fix that holds.
     pub(super) fn is_victory(&self) -> bool {
-        let holds = matches!(self.cure().and_then(|cure| self.cure_status(cure)), Some(CureStatus::Holds(_)));
+        let holds = matches!(self.cure().and_then(|cure| self.cure_status(cure)), Some(FixStatus::Holds(_)));
         let is_replay = self.defence.as_ref().map_or(holds, |it| self.is_defended() && it.shows_replay());
         is_replay && self.phase == Phase::Replay && !self.is_running() && self.board().harm().is_none()
     }

@@ -4,7 +4,7 @@
 
 pub mod goals;
 
-use lightcone_course::board::{Board, Budget, MAX_MOVES, Move, Verb};
+use lightcone_course::board::{Board, Budget, MAX_MOVES, Move, MoveKind};
 use lightcone_course::scenes::{self, Finding, RunSpec, Verdict, sandbox};
 use lightcone_engine::base::{MessageId, Sort};
 use lightcone_engine::sim::{EventKind, Outcome, Position, Settings, Trace};
@@ -212,7 +212,7 @@ impl Game {
     /// Returns the free-play caption for a reached goal, a move that violates a claim, or the move limit.
     pub(super) fn of_free_play(&self) -> Option<Caption> {
         let columns = self.board().columns();
-        let nth = self.selected.or(columns.len().checked_sub(1)).filter(|_| self.tool == Verb::Deliver)?;
+        let nth = self.selected.or(columns.len().checked_sub(1)).filter(|_| self.tool == MoveKind::Deliver)?;
         let breaches = self.breaches();
         if let Some(listed) = self.reached_goal().filter(|_| self.selected.is_none() && nth + 1 < MAX_MOVES) {
             let (lead, text) = (say!("free.reached").to_owned(), translate(listed.ending).to_owned());

@@ -1,10 +1,10 @@
 //! Hints and dead ends. The first hint gives the general idea, and later ones a move. A dead end is announced
 //! a few moves after it is entered. The dead-end search also finds where round 2 begins.
 
-use lightcone_course::board::{Move, Verb};
+use lightcone_course::board::{Move, MoveKind};
 use lightcone_course::explore::solver::Verdict;
 
-use super::{CureStatus, Game, Phase, Round};
+use super::{FixStatus, Game, Phase, Round};
 
 /// Number of moves by which the announcement of a dead end is delayed. Announcing it immediately would amount
 /// to a hint on every move.
@@ -34,7 +34,7 @@ impl Game {
         self.hints.is_move_asked = !self.hints.is_idea_shown;
         if self.hints.is_idea_shown {
             self.hints.ideas_given.push(self.cure());
-            (self.selected, self.tool) = (None, Verb::Deliver);
+            (self.selected, self.tool) = (None, MoveKind::Deliver);
         } else {
             self.search_position(true);
         }
@@ -58,7 +58,7 @@ impl Game {
         }
         self.continue_hint();
         if let Some(verb) = self.hint().map(Move::verb) {
-            self.tool = if matches!(verb, Verb::Ring | Verb::Script) { Verb::Deliver } else { verb };
+            self.tool = if matches!(verb, MoveKind::Ring | MoveKind::Script) { MoveKind::Deliver } else { verb };
         }
         true
     }
@@ -98,7 +98,7 @@ impl Game {
     fn seeks_fork(&self) -> bool {
         let is_open = matches!(
             self.cure().and_then(|cure| self.cure_status(cure)),
-            Some(CureStatus::Open | CureStatus::OtherOrder)
+            Some(FixStatus::Open | FixStatus::OtherOrder)
         );
         let is_replay =
             self.phase == Phase::Replay && self.round() == Round::Patch && self.board().harm().is_none();

@@ -1,10 +1,10 @@
 //! Puts an offered fix or patch on the board and replays the player's winning moves on it.
 
 use lightcone_course::board::Column;
-use lightcone_course::puzzle::{Referee, Replay};
+use lightcone_course::puzzle::{FixVerifier, Replay};
 
 use super::played::Played;
-use super::{CureStatus, Game, Phase, Round};
+use super::{FixStatus, Game, Phase, Round};
 
 impl Game {
     pub(super) fn try_cure(&mut self, cure: usize) {
@@ -13,7 +13,7 @@ impl Game {
         let start = spec.board(Some(cure));
         let replay = Replay::of(&won, &start);
         let is_open = replay.end.harm().is_none() && self.searches.cure_status(cure).is_none();
-        let referee = is_open.then(|| Referee::new(&spec, &spec.cures[cure].version.text));
+        let referee = is_open.then(|| FixVerifier::new(&spec, &spec.cures[cure].version.text));
         self.searches.open_cure(cure, &start, referee);
         (self.defence, self.order_fits, self.order_end) = (None, replay.fits, replay.order_end);
         let is_same = |(own, old): &(&Column, &Column)| {
@@ -41,7 +41,7 @@ impl Game {
     }
 
     /// Returns the status of an offered fix, once its replay has ended.
-    pub fn cure_status(&self, cure: usize) -> Option<&CureStatus> {
+    pub fn cure_status(&self, cure: usize) -> Option<&FixStatus> {
         self.searches.cure_status(cure).filter(|_| self.cure() != Some(cure) || !self.is_running())
     }
 
@@ -49,9 +49,9 @@ impl Game {
     /// the lesson expects the opposite verdict.
     pub fn reason(&self, cure: usize) -> Option<&str> {
         let holds = match self.cure_status(cure)? {
-            CureStatus::Holds(_) => true,
-            CureStatus::SameOrder | CureStatus::OtherOrder | CureStatus::Refuted(_) => false,
-            CureStatus::Open | CureStatus::Unproven(_) => return None,
+            FixStatus::Holds(_) => true,
+            FixStatus::SameOrder | FixStatus::OtherOrder | FixStatus::Refuted(_) => false,
+            FixStatus::Open | FixStatus::Unproven(_) => return None,
         };
         let cure = &self.spec.as_ref()?.cures[cure];
         (cure.is_sound == holds).then_some(&cure.why)

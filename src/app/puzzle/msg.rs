@@ -1,6 +1,6 @@
 //! The messages that `Game::update` handles.
 
-use lightcone_course::board::{Move, Verb};
+use lightcone_course::board::{Move, MoveKind};
 
 use super::{Round, Stamps};
 
@@ -18,7 +18,7 @@ pub enum GameMsg {
     /// Asks for a hint: first the puzzle's general idea, then the next move of a shortest win.
     Hint,
     /// Chooses what the next tap does: deliver, lose, copy or restart.
-    Tool(Verb),
+    Tool(MoveKind),
     /// Toggles the selection of a played move, which shows its causal cones and the rules and lines that it
     /// ran.
     Select(usize),

@@ -5,13 +5,13 @@ use lightcone_diagram::board::Waiting;
 use lightcone_words::say;
 
 use super::played::Seat;
-use super::{Game, GameMsg, Shown, Spot, Target};
+use super::{Game, GameMsg, GameView, Spot, Target};
 
 /// Number of slots in an inbox in free play. In a puzzle, inboxes grow as needed.
 const SEATS: usize = 6;
 
 /// The button that shows the next page of an overflowing inbox.
-pub(super) struct More {
+pub(super) struct PageButton {
     lane: usize,
     /// The number of messages on other pages.
     hidden: usize,
@@ -23,7 +23,7 @@ pub(super) struct More {
 impl Game {
     /// Returns the visible inbox items, and a paging button for each overflowing inbox. Both are empty once
     /// the game ends, to leave space for the run.
-    pub(super) fn seats_in_sight(&self) -> (Vec<Seat>, Vec<More>) {
+    pub(super) fn seats_in_sight(&self) -> (Vec<Seat>, Vec<PageButton>) {
         let (mut seats, mut more) = (Vec::new(), Vec::new());
         if self.board().harm().is_some() || self.reached_goal().is_some() {
             return (seats, more);
@@ -43,7 +43,7 @@ impl Game {
                 let chosen = self.pages.get(&lane).map_or(0, |page| (pages - 1).min(*page));
                 let page = hinted.map_or(chosen, |place| place / room);
                 messages = messages.into_iter().skip(page * room).take(room).collect();
-                more.push(More { lane, hidden: all - messages.len(), page, pages });
+                more.push(PageButton { lane, hidden: all - messages.len(), page, pages });
             }
             shown.append(&mut messages);
             seats.extend(shown.into_iter().enumerate().map(|(place, seat)| Seat { place, ..seat }));
@@ -52,9 +52,9 @@ impl Game {
     }
 }
 
-impl More {
+impl PageButton {
     /// Adds the paging button to the inbox in `shown`.
-    pub(super) fn add_to(&self, shown: &mut Shown) {
+    pub(super) fn add_to(&self, shown: &mut GameView) {
         let Self { lane, hidden, page, pages } = *self;
         shown.targets.push(Target {
             spot: Spot::Waiting(shown.view.waiting.len()),

@@ -1,14 +1,14 @@
 //! The view-model of a game: its picture, the tappable targets, and the rules and source lines that ran.
 
-use lightcone_course::board::{self, Message, Move, Verb};
+use lightcone_course::board::{self, Message, Move, MoveKind};
 use lightcone_course::lesson::puzzle;
-use lightcone_diagram::board::{BoardView, Card, Column, Deed, Origin, Row, Sent, Waiting, Withheld};
+use lightcone_diagram::board::{BoardView, Card, Column, MoveEffect, Origin, Row, Sent, Waiting, Withheld};
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{self, NodeCard, NodeStatus, Position, Widget};
 use lightcone_words::{say, translate_formatted};
 
 use super::played::Seat;
-use super::{Game, GameMsg, Light, Phase, withheld};
+use super::{Game, GameMsg, HighlightReason, Phase, withheld};
 use crate::badge::Badge;
 use crate::link::NO_HASH;
 use crate::picture::cast;
@@ -21,7 +21,7 @@ const MAX_SCENE_ROWS: usize = 16;
 
 /// The view-model of a game.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Shown {
+pub struct GameView {
     /// The data from which the board is drawn.
     pub view: BoardView,
     /// The buttons overlaid on the board.
@@ -33,7 +33,7 @@ pub struct Shown {
     /// The indices of the highlighted rules, normally those that the selected or last move ran.
     pub rules: Vec<usize>,
     /// The reason why `rules` are highlighted.
-    pub light: Light,
+    pub light: HighlightReason,
     /// The numbers of the source lines that the selected or last move ran.
     pub lines: Vec<u32>,
 }
@@ -71,7 +71,7 @@ pub enum Spot {
 
 impl Game {
     /// Builds the game's view-model.
-    pub fn shown(&self) -> Shown {
+    pub fn shown(&self) -> GameView {
         let (board, (seats, more)) = (self.board(), self.seats_in_sight());
         let (messages, offers, marks) = (board.waiting(), board.offers(), self.marks());
         let in_program = || board.run().program().map_or_else(Vec::new, cast::read);
@@ -107,7 +107,7 @@ impl Game {
             self.target(Spot::Waiting(nth), seat.taken_by, self.with_tool(seat.taken_by), &offers)
         };
         let restarts =
-            offers.iter().filter(|offer| self.tool == Verb::Restart && offer.verb() == Verb::Restart);
+            offers.iter().filter(|offer| self.tool == MoveKind::Restart && offer.verb() == MoveKind::Restart);
         let of_card = |made: &Move| {
             self.target(Spot::Card(made.node().map_or(0, NodeId::index)), *made, *made, &offers)
         };
@@ -120,7 +120,7 @@ impl Game {
             if rows.is_empty() { card.name.clone() } else { [card.name.clone(), rows.join("; ")].join(": ") }
         };
         let (rules, light, lines) = self.lit();
-        let mut shown = Shown {
+        let mut shown = GameView {
             targets: seats.iter().enumerate().map(of_seat).chain(restarts.map(of_card)).collect(),
             columns: board.columns().iter().zip(&view.columns).map(told).collect(),
             cards: view.cards.iter().map(spoken).collect(),
@@ -192,14 +192,14 @@ impl Game {
     /// Returns the move made by tapping a pending item with the current tool.
     fn with_tool(&self, taken_by: Move) -> Move {
         match (self.tool, taken_by.message()) {
-            (Verb::Lose, Some(name)) => Move::Lose(name),
-            (Verb::Copy, Some(name)) => Move::Copy(name),
+            (MoveKind::Lose, Some(name)) => Move::Lose(name),
+            (MoveKind::Copy, Some(name)) => Move::Copy(name),
             _ => taken_by,
         }
     }
 
     fn is_ready(&self, made: Move, offers: &[Move]) -> bool {
-        offers.contains(&made) && (self.tool == Verb::Deliver || self.tool == made.verb())
+        offers.contains(&made) && (self.tool == MoveKind::Deliver || self.tool == made.verb())
     }
 
     fn target(&self, spot: Spot, key: Move, made: Move, offers: &[Move]) -> Target {
@@ -235,7 +235,7 @@ impl Game {
             lane: seat.lane,
             seat: seat.place,
             sent: message.map(|it| self.sent(it)),
-            is_timer: seat.taken_by.verb() == Verb::Ring,
+            is_timer: seat.taken_by.verb() == MoveKind::Ring,
             text: self.in_words(&text),
             remark,
             is_new: seat.is_new,
@@ -291,12 +291,12 @@ impl Game {
     fn column(&self, own: &board::Column, nth: usize, marks: &[(usize, String)]) -> Column {
         let text = &self.in_words(&own.label);
         let (deed, label) = match (own.made, own.message.as_ref().map(|it| self.sent(it))) {
-            (Move::Lose(_), Some(sent)) => (Deed::Loss(sent), say!("puzzle.label-lost", text)),
-            (Move::Copy(_), Some(sent)) => (Deed::Copy(sent), say!("puzzle.label-copied", text)),
-            (_, Some(sent)) => (Deed::Delivery(sent), text.clone()),
-            (Move::Ring(_), None) => (Deed::Timer, text.clone()),
-            (Move::Restart(_), None) => (Deed::Restart, say!("puzzle.label-restart").to_owned()),
-            (_, None) => (Deed::Script, text.clone()),
+            (Move::Lose(_), Some(sent)) => (MoveEffect::Loss(sent), say!("puzzle.label-lost", text)),
+            (Move::Copy(_), Some(sent)) => (MoveEffect::Copy(sent), say!("puzzle.label-copied", text)),
+            (_, Some(sent)) => (MoveEffect::Delivery(sent), text.clone()),
+            (Move::Ring(_), None) => (MoveEffect::Timer, text.clone()),
+            (Move::Restart(_), None) => (MoveEffect::Restart, say!("puzzle.label-restart").to_owned()),
+            (_, None) => (MoveEffect::Script, text.clone()),
         };
         let cause =
             Vec::from_iter(marks.iter().filter(|(column, _)| *column == nth).map(|(_, mark)| mark.as_str()));

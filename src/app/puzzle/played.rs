@@ -1,7 +1,7 @@
 //! A board with the history that its picture needs: the node cards after each move, and the inbox slot of
 //! each message and timer.
 
-use lightcone_course::board::{Board, Close, Move, Verb};
+use lightcone_course::board::{Board, FailureEnding, Move, MoveKind};
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::NodeCard;
 
@@ -34,7 +34,7 @@ impl Position {
         let engine = board.engine();
         let timers = NodeId::first(engine.setup().nodes.len()).filter(|node| board.timer(*node).is_some());
         let messages = board.waiting().into_iter().map(|message| Move::Deliver(message.name));
-        let script = board.offers().into_iter().filter(|offer| offer.verb() == Verb::Script);
+        let script = board.offers().into_iter().filter(|offer| offer.verb() == MoveKind::Script);
         let last = board.columns().last().map(|column| column.made);
         let mut seats: Vec<Seat> = Vec::new();
         for taken_by in timers.map(Move::Ring).chain(messages).chain(script) {
@@ -84,7 +84,7 @@ impl Played {
         self.board.lift_limits();
     }
 
-    pub(super) fn end(&mut self, close: Close) {
+    pub(super) fn end(&mut self, close: FailureEnding) {
         self.board.end(close);
     }
 

@@ -6,7 +6,7 @@ use super::{Game, Next, Phase};
 
 /// The reason why a puzzle's rules are highlighted, which determines the colour.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Light {
+pub enum HighlightReason {
     /// The rules were run by a move, or changed by a fix that has no verdict yet.
     #[default]
     Ran,
@@ -21,19 +21,19 @@ impl Game {
     ///
     /// These are normally what the selected or last move ran. After a failure the blamed rule is highlighted
     /// instead, and after a successful replay the rules that the fix changed.
-    pub(super) fn lit(&self) -> (Vec<usize>, Light, Vec<u32>) {
+    pub(super) fn lit(&self) -> (Vec<usize>, HighlightReason, Vec<u32>) {
         let (board, is_at_rest) = (self.board(), self.selected.is_none() && !self.is_running());
         let light = match is_at_rest {
-            true if board.harm().is_some() || self.next() == Some(Next::Harm) => Light::Guilty,
-            true if self.is_defended() || self.is_victory() => Light::Cure,
-            _ => Light::Ran,
+            true if board.harm().is_some() || self.next() == Some(Next::Harm) => HighlightReason::Guilty,
+            true if self.is_defended() || self.is_victory() => HighlightReason::Cure,
+            _ => HighlightReason::Ran,
         };
-        let guilty = self.version().filter(|_| light != Light::Ran).and_then(|it| guilty_move(it, board));
+        let guilty = self.version().filter(|_| light != HighlightReason::Ran).and_then(|it| guilty_move(it, board));
         let column = self.selected.or(guilty).or(board.columns().len().checked_sub(1));
         let ran = column.map(|column| board.lines(column)).unwrap_or_default();
         let rules = match self.version() {
             None => Vec::new(),
-            Some(version) if light == Light::Guilty => Vec::from_iter(version.guilty),
+            Some(version) if light == HighlightReason::Guilty => Vec::from_iter(version.guilty),
             Some(version) if is_at_rest && self.phase == Phase::Replay => {
                 (0..version.rules.len()).filter(|it| version.rules[*it].is_changed).collect()
             }

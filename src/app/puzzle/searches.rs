@@ -7,9 +7,9 @@
 
 use lightcone_course::board::{Board, Move};
 use lightcone_course::explore::solver::{Solver, Solving, Verdict};
-use lightcone_course::puzzle::Referee;
+use lightcone_course::puzzle::FixVerifier;
 
-use super::cure_status::CureStatus;
+use super::cure_status::FixStatus;
 
 /// The running searches of one game, and their results.
 pub(super) struct Searches {
@@ -19,8 +19,8 @@ pub(super) struct Searches {
     position_search: Option<(Solving, bool)>,
     position_verdict: Option<PositionVerdict>,
     /// The index of the offered fix being verified, and its verifier.
-    cure_search: Option<(usize, Referee)>,
-    cure_statuses: Vec<Option<CureStatus>>,
+    cure_search: Option<(usize, FixVerifier)>,
+    cure_statuses: Vec<Option<FixStatus>>,
     dead_end: DeadEndSearch,
 }
 
@@ -113,7 +113,7 @@ impl Searches {
 /// The verification of an offered fix.
 impl Searches {
     /// Creates the solver for a fix if needed, and starts verifying the fix if `referee` is given.
-    pub(super) fn open_cure(&mut self, cure: usize, start: &Board, referee: Option<Referee>) {
+    pub(super) fn open_cure(&mut self, cure: usize, start: &Board, referee: Option<FixVerifier>) {
         let solver = &mut self.solvers[cure + 1];
         *solver = solver.take().or_else(|| Solver::new(start).ok());
         self.cure_search = referee.map(|referee| (cure, referee));
@@ -123,7 +123,7 @@ impl Searches {
     pub(super) fn advance_cure(&mut self, states: usize) -> bool {
         let Some((cure, referee)) = &mut self.cure_search else { return true };
         let Some(verdict) = referee.advance(states) else { return false };
-        self.cure_statuses[*cure].get_or_insert(CureStatus::of(referee, verdict));
+        self.cure_statuses[*cure].get_or_insert(FixStatus::of(referee, verdict));
         self.cure_search = None;
         true
     }
@@ -136,7 +136,7 @@ impl Searches {
     /// Cancels the verification and marks the fix as unproven for the reason `why`.
     pub(super) fn give_up_cure(&mut self, why: String) {
         if let Some((cure, _)) = self.cure_search.take() {
-            self.cure_statuses[cure] = Some(CureStatus::Unproven(why));
+            self.cure_statuses[cure] = Some(FixStatus::Unproven(why));
         }
     }
 
@@ -144,16 +144,16 @@ impl Searches {
     /// others.
     pub(super) fn note_broken(&mut self, cure: usize, is_same_order: bool) {
         let status = &mut self.cure_statuses[cure];
-        let is_same_order = is_same_order || *status == Some(CureStatus::SameOrder);
-        *status = Some(if is_same_order { CureStatus::SameOrder } else { CureStatus::OtherOrder });
+        let is_same_order = is_same_order || *status == Some(FixStatus::SameOrder);
+        *status = Some(if is_same_order { FixStatus::SameOrder } else { FixStatus::OtherOrder });
     }
 
     /// Returns the verifier of the fix that is currently being checked, if any.
-    pub(super) fn cure_referee(&self) -> Option<&Referee> {
+    pub(super) fn cure_referee(&self) -> Option<&FixVerifier> {
         self.cure_search.as_ref().map(|(_, referee)| referee)
     }
 
-    pub(super) fn cure_status(&self, cure: usize) -> Option<&CureStatus> {
+    pub(super) fn cure_status(&self, cure: usize) -> Option<&FixStatus> {
         self.cure_statuses.get(cure)?.as_ref()
     }
 }

@@ -1,7 +1,7 @@
 //! Finds undelivered messages that contributed to a failure: had one been delivered earlier, the same moves
 //! would not have failed.
 
-use lightcone_course::board::{Board, Close, Column, Message, Move};
+use lightcone_course::board::{Board, FailureEnding, Column, Message, Move};
 
 /// Maximum number of moves replayed in one search, so that drawing a long game does not block the page.
 const MAX_REPLAYED: usize = 600;
@@ -9,7 +9,7 @@ const MAX_REPLAYED: usize = 600;
 /// Returns the undelivered messages that contributed to the game's failure, oldest first.
 pub(super) fn of(game: &Board) -> Vec<Message> {
     // An endless run fails even though every message is delivered.
-    if game.harm().is_none() || game.close() != Close::Halt || game.is_quiet() {
+    if game.harm().is_none() || game.close() != FailureEnding::Halt || game.is_quiet() {
         return Vec::new();
     }
     let direct = causes(game, false);

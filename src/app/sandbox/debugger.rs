@@ -12,7 +12,7 @@ use std::sync::Arc;
 use lightcone_course::scenes::sandbox;
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
 use lightcone_engine::sim::Position;
-use lightcone_exercises::Mistake;
+use lightcone_exercises::SourceError;
 
 use self::recorded::RecordedRun;
 pub use self::screen::{CodeMarks, DebuggerView, FieldRow, Invitation, Row, invitation, marks, view};
@@ -49,12 +49,12 @@ struct Cursor {
     turn: usize,
     selection: Selection,
     position: Position,
-    home: Home,
+    home: ReturnPoint,
 }
 
 /// The position in the run before the debugger's first step, which is restored on closing.
 #[derive(Clone, Copy)]
-struct Home {
+struct ReturnPoint {
     position: Position,
     instant: TrueTime,
     is_over: bool,
@@ -85,7 +85,7 @@ pub fn is_open(model: &Model) -> bool {
 }
 
 /// Returns the run's failure, even if the debugger has stepped back to before it.
-pub fn failure(model: &Model) -> Option<Mistake> {
+pub fn failure(model: &Model) -> Option<SourceError> {
     match is_open(model) && may_move_run(model) {
         true => recorded(model).failure.clone(),
         false => sandbox::failure(model.engine()).map(|(_, mistake)| mistake),
@@ -132,7 +132,7 @@ pub fn go_to(model: &mut Model, turn: usize) {
     if turn >= reachable(model, &run) {
         return;
     }
-    let home = home(model).unwrap_or_else(|| Home {
+    let home = home(model).unwrap_or_else(|| ReturnPoint {
         position: model.position(),
         instant: model.session.resting_instant(),
         is_over: model.session.is_over(),
@@ -226,7 +226,7 @@ fn cursor(model: &Model) -> Option<&Cursor> {
     (cursor.position == model.position() && cursor.run.is_of(model.engine())).then_some(cursor)
 }
 
-fn home(model: &Model) -> Option<Home> {
+fn home(model: &Model) -> Option<ReturnPoint> {
     cursor(model).map(|cursor| cursor.home)
 }
 

@@ -16,7 +16,7 @@ use lightcone_engine::sim::Settings;
 
 pub use self::picture::picture;
 pub(crate) use self::screen::caption;
-pub use self::screen::{Figure, Standing, SubmissionView, view};
+pub use self::screen::{ScoreMetric, SubmissionStatus, SubmissionView, view};
 use crate::subject::Subject;
 use crate::{Model, Pace, Speed};
 

@@ -11,7 +11,7 @@ use lightcone_engine::base::EventId;
 use lightcone_engine::sim::Trace;
 use lightcone_words::say;
 
-use self::seen::{Seen, Unlike};
+use self::seen::{ObservedComparison, EventDifference};
 use super::sight::Eyes;
 use crate::Model;
 use crate::subject::Subject;
@@ -63,11 +63,11 @@ pub struct ComparisonView {
 }
 
 /// The event differences between the current run and each compared run, as visible in the current view.
-pub struct SideBySide<'a>(Vec<Seen<'a>>);
+pub struct SideBySide<'a>(Vec<ObservedComparison<'a>>);
 
 /// Compares the current run with each of the runs shown next to it.
 pub fn side_by_side(model: &Model) -> SideBySide<'_> {
-    SideBySide((0..model.others().len()).filter_map(|place| Seen::of(model, place)).collect())
+    SideBySide((0..model.others().len()).filter_map(|place| ObservedComparison::of(model, place)).collect())
 }
 
 impl SideBySide<'_> {
@@ -76,7 +76,7 @@ impl SideBySide<'_> {
         if let [only] = self.0.as_slice() {
             return only.differs(Side::Here, event, true);
         }
-        let framed = |seen: &&Seen<'_>| matches!(seen.unlike(Side::Here, event), Some(Unlike::Only));
+        let framed = |seen: &&ObservedComparison<'_>| matches!(seen.unlike(Side::Here, event), Some(EventDifference::Only));
         let without: Vec<&str> = self.0.iter().filter(framed).map(|seen| seen.name).collect();
         if without.is_empty() {
             return self.0.iter().find_map(|seen| seen.differs(Side::Here, event, true));
@@ -111,7 +111,7 @@ impl SideBySide<'_> {
 
 /// Returns whether the current view shows `event` of the compared run with the given index.
 pub fn is_visible_there(model: &Model, place: usize, event: EventId) -> bool {
-    Seen::of(model, place).is_some_and(|seen| seen.there.1.sees(seen.there.0, event))
+    ObservedComparison::of(model, place).is_some_and(|seen| seen.there.1.sees(seen.there.0, event))
 }
 
 /// Summarises in a sentence or two how the compared runs differ from the current one.
@@ -137,7 +137,7 @@ pub fn compared(model: &Model) -> String {
 
 /// Compares the current run with the compared run at the given index. Returns `None` if there is no such run.
 pub fn comparison(model: &Model, place: usize) -> Option<ComparisonView> {
-    let (other, seen) = (model.others().get(place)?, Seen::of(model, place)?);
+    let (other, seen) = (model.others().get(place)?, ObservedComparison::of(model, place)?);
     let (rows, counts) = seen.rows();
     let first = [seen.first(Side::Here), seen.first(Side::There)];
     let more = counts.iter().sum::<usize>() - rows.len();
@@ -162,7 +162,7 @@ pub fn comparison(model: &Model, place: usize) -> Option<ComparisonView> {
 
 fn says(
     model: &Model,
-    seen: &Seen<'_>,
+    seen: &ObservedComparison<'_>,
     first: [Option<EventId>; 2],
     [here, there, otherwise]: [usize; 3],
 ) -> String {
@@ -211,7 +211,7 @@ fn says(
     )
 }
 
-fn brief(model: &Model, seen: &Seen<'_>, [here, there, otherwise]: [usize; 3]) -> String {
+fn brief(model: &Model, seen: &ObservedComparison<'_>, [here, there, otherwise]: [usize; 3]) -> String {
     match seen.is_untold() {
         Some(node) => say!("comparing.cannot-tell-it-from", node = model.shown_name(node)),
         None if [here, there, otherwise] == [0; 3] => say!("comparing.the-same-so-far").to_owned(),

@@ -4,7 +4,7 @@
 
 use lightcone_analysis::Relation;
 use lightcone_engine::base::{EventId, MessageId, TrueTime};
-use lightcone_engine::sim::{Act, Disruption, EventKind, MessageRef, MessageState, Planned};
+use lightcone_engine::sim::{Act, PlannedFaultKind, EventKind, MessageRef, MessageState, PlannedFault};
 use lightcone_words::say;
 
 use super::sight::{Eyes, is_visible};
@@ -244,33 +244,33 @@ pub fn done(model: &Model, act: &Act) -> String {
         Act::Join { group: nodes } => {
             say!("said.are-joined-with-the", nodes = group(nodes))
         }
-        Act::Plan(Planned { from, until, fault }) => {
+        Act::Plan(PlannedFault { from, until, fault }) => {
             let (from, until) = (from.since_epoch(), until.since_epoch());
             match fault {
-                Disruption::Isolate { node: n, one_way: false } => {
+                PlannedFaultKind::Isolate { node: n, one_way: false } => {
                     say!("said.plan.isolate", node = node(n), from, until)
                 }
-                Disruption::Isolate { node: n, one_way: true } => {
+                PlannedFaultKind::Isolate { node: n, one_way: true } => {
                     say!("said.plan.mute", node = node(n), from, until)
                 }
-                Disruption::Cut { from: one, to: other } => {
+                PlannedFaultKind::Cut { from: one, to: other } => {
                     say!("said.plan.cut", one = node(one), other = node(other), from, until)
                 }
-                Disruption::Ambush { .. } => say!("said.plan.ambush", from, until),
-                Disruption::Slow { kind, least, most } => {
+                PlannedFaultKind::Ambush { .. } => say!("said.plan.ambush", from, until),
+                PlannedFaultKind::Slow { kind, least, most } => {
                     say!("said.plan.slow", kind, least, most, from, until)
                 }
-                Disruption::Stragglers { most } => say!("said.plan.stragglers", most, from, until),
-                Disruption::Late { message: m, by } => {
+                PlannedFaultKind::Stragglers { most } => say!("said.plan.stragglers", most, from, until),
+                PlannedFaultKind::Late { message: m, by } => {
                     say!("said.is-held-back-for", message = message(m), by)
                 }
-                Disruption::Crash { node: n, down: None, .. } => say!("said.plan.stop", node = node(n), from),
-                Disruption::Crash { node: n, sends: None, .. } => {
+                PlannedFaultKind::Crash { node: n, down: None, .. } => say!("said.plan.stop", node = node(n), from),
+                PlannedFaultKind::Crash { node: n, sends: None, .. } => {
                     say!("said.plan.crash", node = node(n), from)
                 }
-                Disruption::Crash { node: n, .. } => say!("said.plan.torn", node = node(n), from),
-                Disruption::Traitor { node: n, .. } => say!("said.plan.traitor", node = node(n)),
-                Disruption::Faces { node: n, first, second } => {
+                PlannedFaultKind::Crash { node: n, .. } => say!("said.plan.torn", node = node(n), from),
+                PlannedFaultKind::Traitor { node: n, .. } => say!("said.plan.traitor", node = node(n)),
+                PlannedFaultKind::Faces { node: n, first, second } => {
                     let faces = lightcone_course::scenes::sandbox::faces_in_words([*first, *second]);
                     say!("said.plan.faces", node = node(n), faces, from)
                 }

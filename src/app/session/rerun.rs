@@ -29,7 +29,7 @@ pub(crate) struct Rerun {
     run: Recording,
     spec: RunSpec,
     until: Goal,
-    again: Vec<Again>,
+    again: Vec<RepeatedAct>,
     missing: Vec<String>,
     change: Change,
 }
@@ -46,7 +46,7 @@ enum Goal {
 }
 
 /// A manual act to repeat in a rerun, with its original time.
-struct Again {
+struct RepeatedAct {
     act: Act,
     at: TrueTime,
     /// The number of turns at the time `at` that preceded the act.
@@ -92,7 +92,7 @@ impl Session {
     pub(crate) fn replace_acts(&mut self, name: MessageRef, act: Option<Act>) {
         let Some(rerun) = &mut self.rerun else { return };
         rerun.again.retain(|again| !matches!(again.act, Act::Drop(own) | Act::Delay(own, _) if own == name));
-        rerun.again.extend(act.map(|act| Again { act, at: TrueTime::ZERO, turns: 0 }));
+        rerun.again.extend(act.map(|act| RepeatedAct { act, at: TrueTime::ZERO, turns: 0 }));
     }
 
     /// Advances the rerun by at most `max_turns` turns. Returns whether it has reached its stopping point.
@@ -135,7 +135,7 @@ impl Session {
     }
 
     /// Returns the manual acts applied so far, except those that `change` supersedes.
-    fn done_by_hand(&self, change: &Change) -> Vec<Again> {
+    fn done_by_hand(&self, change: &Change) -> Vec<RepeatedAct> {
         let trace = self.trace();
         let done = &self.engine().tape().actions()[..self.position().actions];
         let is_replaced = |act: &Act| match act {
@@ -147,7 +147,7 @@ impl Session {
             let at = trace.turn_at(action.after_turn);
             let earlier = (0..action.after_turn).rev().take_while(|turn| trace.turn_at(*turn) == at);
             let turns = if action.after_turn == 0 { 0 } else { 1 + earlier.filter(|turn| *turn > 0).count() };
-            Again { act: action.act.clone(), at, turns: turns as u64 }
+            RepeatedAct { act: action.act.clone(), at, turns: turns as u64 }
         };
         done.iter().filter(|action| !is_replaced(&action.act)).map(again).collect()
     }
@@ -230,7 +230,7 @@ impl Rerun {
     }
 }
 
-impl Again {
+impl RepeatedAct {
     /// Returns whether to repeat the act now: at its original time and turn, or earlier if its message is
     /// about to arrive.
     fn is_due(&self, engine: &Engine) -> bool {

@@ -7,8 +7,8 @@ use lightcone_engine::sim::{Note, NoteKind, Trace};
 use lightcone_formats::{Execution, Import, Options};
 use lightcone_import::{NOT_UNDERSTOOD, SEVERAL_READ, Text};
 
-use super::Order;
-use crate::Stop;
+use super::CheckCommand;
+use crate::CliError;
 use crate::import::read_file;
 
 /// Maximum number of operations in a history, counting each part of a transaction. This bounds the search's
@@ -27,14 +27,14 @@ const HISTORIES: &str = "In a Jepsen history, each call and each response is a m
 /// Error message for a file without operations.
 const NO_HISTORY: &str = "the file contains no operations";
 
-pub(super) fn import(file: &Path) -> Result<Import, Stop> {
+pub(super) fn import(file: &Path) -> Result<Import, CliError> {
     let bytes = read_file(file)?;
     lightcone_import::import(&bytes, &Options::default()).map_err(|bad| {
         let why = match bad.0.starts_with(NO_EVENT) {
             true => format!("{}. {HISTORIES}", first_line(&bytes).unwrap_or_else(|| NO_HISTORY.to_owned())),
             false => bad.0,
         };
-        Stop::Refused(format!("{}: {why}", file.display()))
+        CliError::Refused(format!("{}: {why}", file.display()))
     })
 }
 
@@ -50,16 +50,16 @@ fn first_line(bytes: &[u8]) -> Option<String> {
 
 /// Rejects a Jepsen history with a malformed entry or an unknown operation, because skipping it could change
 /// the verdict.
-pub(super) fn check_entries(name: &str, execution: &Execution) -> Result<(), Stop> {
+pub(super) fn check_entries(name: &str, execution: &Execution) -> Result<(), CliError> {
     if let Some((line, Some(why))) = execution.remarks.unread.lines.iter().find(|(_, why)| why.is_some()) {
-        return Err(Stop::Refused(format!("{name}, line {line}: {why}")));
+        return Err(CliError::Refused(format!("{name}, line {line}: {why}")));
     }
     let is_unknown =
         |it: &Note<'_>| it.kind == NoteKind::Stretch && it.words != "transaction" && !it.is_refused;
     let Some(note) = execution.trace.notes().find(is_unknown) else { return Ok(()) };
     let line = note.began.and_then(|event| execution.trace.line(event)).unwrap_or(0);
     let found: String = note.words.chars().take(80).collect();
-    Err(Stop::Refused(format!(
+    Err(CliError::Refused(format!(
         "{name}, line {line}: {found:?} is not a supported operation; use a history of registers or of a \
          key-value store, with read, write, cas (with :value [old new]), append, delete or transactions of \
          these"
@@ -72,8 +72,8 @@ pub(super) fn remarks(execution: &Execution) -> impl Iterator<Item = (u32, &str)
 }
 
 /// Builds the history of `execution`, applying the command-line options in `order`.
-pub(super) fn history(order: &Order, name: &str, execution: &Execution) -> Result<History, Stop> {
-    let refuse = |why: &str| Err(Stop::Refused(format!("{name}: {why}")));
+pub(super) fn history(order: &CheckCommand, name: &str, execution: &Execution) -> Result<History, CliError> {
+    let refuse = |why: &str| Err(CliError::Refused(format!("{name}: {why}")));
     let is_ignored = |why: &str| {
         order
             .ignore_field
@@ -84,7 +84,7 @@ pub(super) fn history(order: &Order, name: &str, execution: &Execution) -> Resul
     // Report an unrecognised field first, because it causes other warnings, such as a missing value.
     let forbidding = remarks(execution).filter(|(_, why)| forbids(why));
     if let Some((line, why)) = forbidding.min_by_key(|(_, why)| !why.contains("--ignore-field")) {
-        return Err(Stop::Refused(format!(
+        return Err(CliError::Refused(format!(
             "{name}, line {line}: {}",
             why.trim_start_matches(NOT_UNDERSTOOD)
         )));

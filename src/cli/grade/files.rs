@@ -11,10 +11,10 @@ use lightcone_import::archive;
 use lightcone_words::controls::printable;
 
 use crate::import::read_at_most;
-use crate::{Stop, say, wildcards};
+use crate::{CliError, say, wildcards};
 
 /// Builds a gradebook from `paths`, which may be hand-in files or folders and zips that contain them.
-pub(super) fn gather(paths: &[PathBuf], err: &mut dyn Write) -> Result<Gradebook, Stop> {
+pub(super) fn gather(paths: &[PathBuf], err: &mut dyn Write) -> Result<Gradebook, CliError> {
     let mut book = Gradebook::default();
     for path in wildcards::expand(paths) {
         if path.is_dir() {
@@ -31,7 +31,7 @@ pub(super) fn gather(paths: &[PathBuf], err: &mut dyn Write) -> Result<Gradebook
     }
     if book.rows().is_empty() {
         let folders: Vec<_> = paths.iter().map(|path| path.to_string_lossy()).collect();
-        return Err(Stop::Refused(format!(
+        return Err(CliError::Refused(format!(
             "no hand-in in {}; name the folder or zip of the {EXTENSION} files",
             folders.join(", ")
         )));
@@ -66,11 +66,11 @@ fn start(file: &Path, length: usize) -> Result<Vec<u8>, String> {
 
 /// Lists the non-hidden files in `folder` in sorted order. Recurses, because learning platforms export one
 /// subfolder per learner.
-fn files_below(folder: &Path) -> Result<Vec<PathBuf>, Stop> {
+fn files_below(folder: &Path) -> Result<Vec<PathBuf>, CliError> {
     let entries =
         std::fs::read_dir(folder).and_then(Iterator::collect::<io::Result<Vec<_>>>).map_err(|error| {
             let folder = folder.to_string_lossy();
-            Stop::Refused(format!(
+            CliError::Refused(format!(
                 "{} cannot be read ({error}); check the folder's permissions",
                 printable(&folder)
             ))
@@ -89,8 +89,8 @@ fn files_below(folder: &Path) -> Result<Vec<PathBuf>, Stop> {
 }
 
 /// Returns a read error's message without the file name, which the gradebook already shows.
-fn without_name(stop: Stop, file: &Path) -> String {
-    let Stop::Refused(sentence) = stop else { return "cannot be read".to_owned() };
+fn without_name(stop: CliError, file: &Path) -> String {
+    let CliError::Refused(sentence) = stop else { return "cannot be read".to_owned() };
     let rest = sentence.strip_prefix(&file.display().to_string()).unwrap_or(&sentence);
     rest.trim_start_matches([':', ' ']).to_owned()
 }

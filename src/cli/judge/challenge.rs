@@ -11,14 +11,14 @@ use lightcone_course::challenge::{
 use lightcone_course::scenes::{RunSpec, sandbox};
 use lightcone_diagram::{Theme, svg};
 use lightcone_engine::base::Seed;
-use lightcone_judge::Mistake;
+use lightcone_judge::SourceError;
 use serde::Serialize;
 
-use super::{Order, Row};
+use super::{JudgeCommand, Row};
 use crate::run::write_file;
 use crate::search::{self, Step};
 use crate::waiting::Waiting;
-use crate::{Status, Stop, cancel, program, say, values};
+use crate::{Status, CliError, cancel, program, say, values};
 
 /// Width and height of the diagram of a failing run, in pixels.
 const PICTURE: (f64, f64) = (960.0, 560.0);
@@ -79,19 +79,19 @@ pub(super) fn is_meant(text: &str) -> bool {
 }
 
 pub(super) fn judge(
-    order: &Order,
+    order: &JudgeCommand,
     text: &str,
     out: &mut dyn Write,
     err: &mut dyn Write,
-) -> Result<Status, Stop> {
+) -> Result<Status, CliError> {
     let file = &*order.file;
     if order.seeds.is_some() {
-        return Err(Stop::Refused(
+        return Err(CliError::Refused(
             "--seeds is for exercises; a program with a workload takes --seed N".to_owned(),
         ));
     }
     let seed = order.seed.as_deref().map(|seed| values::whole("--seed", seed)).transpose()?;
-    let refused = |mistake: &Mistake| Stop::Refused(program::located(file, mistake));
+    let refused = |mistake: &SourceError| CliError::Refused(program::located(file, mistake));
     let read = RunSpec::of(&sandbox::SCENE).with_program(text);
     let Some(workload) = Workload::of(text) else {
         return Err(read.err().map_or_else(|| no_workload(file), |mistake| refused(&mistake)));
@@ -142,20 +142,20 @@ pub(super) fn judge(
 
 /// Returns the number of runs to test. It is never below a full submission's, so that this command cannot
 /// pass a program that the browser and the grader would fail.
-fn runs(order: &Order, workload: &Workload) -> Result<u64, Stop> {
+fn runs(order: &JudgeCommand, workload: &Workload) -> Result<u64, CliError> {
     let (least, name) = (workload.runs(), workload.name);
     let Some(text) = &order.runs else { return Ok(least) };
     let asked = text.parse::<u64>().ok().filter(|runs| (least.min(RELEASED_RUNS)..=MAX_RUNS).contains(runs));
     asked.map(|runs| runs.max(least)).ok_or_else(|| {
         let way = format!("choose a whole number from {least} (one full submission) to {MAX_RUNS}");
-        Stop::Refused(format!("--runs: {text:?} is not valid for the workload {name}; {way}"))
+        CliError::Refused(format!("--runs: {text:?} is not valid for the workload {name}; {way}"))
     })
 }
 
-fn no_workload(file: &Path) -> Stop {
+fn no_workload(file: &Path) -> CliError {
     let names: Vec<&str> = WORKLOADS.iter().map(|it| it.name).collect();
     let way = format!("begin it with `// workload: NAME`, and choose one of {}", names.join(", "));
-    Stop::Refused(format!("{} names no workload; {way}", file.display()))
+    CliError::Refused(format!("{} names no workload; {way}", file.display()))
 }
 
 fn link(run: &RunSpec) -> String {
@@ -180,12 +180,12 @@ fn submit(base: &RunSpec, runs: u64, err: &mut dyn Write) -> Option<Outcome> {
 }
 
 fn tell_failure(
-    order: &Order,
+    order: &JudgeCommand,
     workload: &'static Workload,
     base: &RunSpec,
     failure: &Failure,
     out: &mut dyn Write,
-) -> Result<Status, Stop> {
+) -> Result<Status, CliError> {
     let mut ended = failure.run.start();
     while ended.step().is_ok() {}
     let claim =

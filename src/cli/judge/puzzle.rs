@@ -9,17 +9,17 @@ use lightcone_course::board::Move;
 use lightcone_course::lesson::puzzle::Version;
 use lightcone_course::lesson::syllabus::puzzle_sets;
 use lightcone_course::lesson::{decode, keeps_header};
-use lightcone_course::puzzle::{CureVerdict, Referee, has_handler_failed};
+use lightcone_course::puzzle::{FixVerdict, FixVerifier, has_handler_failed};
 use lightcone_words::controls::printable;
 use serde::Serialize;
 
-use super::{Order, shown};
+use super::{JudgeCommand, shown};
 use crate::lint::puzzles::write_game;
-use crate::{Status, Stop, lint};
+use crate::{Status, CliError, lint};
 
 /// Returns the puzzles that accept a learner's own fix, from the `lesson` file or else from the built-in
 /// lessons.
-pub(super) fn all(lesson: Option<&Path>) -> Result<Vec<Puzzle>, Stop> {
+pub(super) fn all(lesson: Option<&Path>) -> Result<Vec<Puzzle>, CliError> {
     let built_in =
         lightcone_www::LESSONS.iter().filter(|(id, _)| puzzle_sets::ALL.iter().any(|set| set.id == *id));
     let files = match lesson {
@@ -28,20 +28,20 @@ pub(super) fn all(lesson: Option<&Path>) -> Result<Vec<Puzzle>, Stop> {
     };
     let mut puzzles = Vec::new();
     for (name, text) in files {
-        let lesson = lesson_file::read(&name, &text).map_err(|bad| Stop::Refused(bad.to_string()))?;
+        let lesson = lesson_file::read(&name, &text).map_err(|bad| CliError::Refused(bad.to_string()))?;
         puzzles.extend(Group::of(&lesson).puzzles.into_iter().filter(|puzzle| puzzle.spec.has_guards()));
     }
     Ok(puzzles)
 }
 
-pub(super) fn find(id: &str, lesson: Option<&Path>) -> Result<Puzzle, Stop> {
+pub(super) fn find(id: &str, lesson: Option<&Path>) -> Result<Puzzle, CliError> {
     let all = all(lesson)?;
     let way = match Vec::from_iter(all.iter().map(|puzzle| puzzle.id.as_str())).join(", ") {
         known if known.is_empty() => "add a `goal` or `variation` block to the lesson".to_owned(),
         known => format!("choose one of {known}"),
     };
     let found = all.into_iter().find(|puzzle| puzzle.id == id);
-    found.ok_or_else(|| Stop::Refused(format!("no puzzle {id:?} accepts a fix of your own; {way}")))
+    found.ok_or_else(|| CliError::Refused(format!("no puzzle {id:?} accepts a fix of your own; {way}")))
 }
 
 /// The JSON output of `judge` for a puzzle.
@@ -54,16 +54,16 @@ struct Row<'a> {
     moves: Option<String>,
 }
 
-pub(super) fn judge(order: &Order, id: &str, text: &str, out: &mut dyn Write) -> Result<Status, Stop> {
+pub(super) fn judge(order: &JudgeCommand, id: &str, text: &str, out: &mut dyn Write) -> Result<Status, CliError> {
     // Normalise line endings, because the interpreter treats a bare carriage return as a space.
     let (text, spec) = (&decode(text.as_bytes()), find(id, order.lesson.as_deref())?.spec);
-    let mut referee = Referee::new(&spec, text);
+    let mut referee = FixVerifier::new(&spec, text);
     let (verdict, why, attack) = match referee.run() {
-        CureVerdict::Holds(proof) if referee.own_limit().is_some() => ("holds", proof, None),
-        CureVerdict::Holds(proof) => ("holds", format!("No run breaks it. {proof}"), None),
-        CureVerdict::Missed(why) => ("missed", why, None),
-        CureVerdict::Undecided(why) => ("undecided", why, None),
-        CureVerdict::Broken(attack) => {
+        FixVerdict::Holds(proof) if referee.own_limit().is_some() => ("holds", proof, None),
+        FixVerdict::Holds(proof) => ("holds", format!("No run breaks it. {proof}"), None),
+        FixVerdict::Missed(why) => ("missed", why, None),
+        FixVerdict::Undecided(why) => ("undecided", why, None),
+        FixVerdict::Broken(attack) => {
             let harm = attack.end.harm().map(|harm| match has_handler_failed(&attack.end) {
                 true => format!("Broken at line {}: {}", harm.line, harm.what),
                 false => format!("Broken: {}", harm.what),
@@ -71,7 +71,7 @@ pub(super) fn judge(order: &Order, id: &str, text: &str, out: &mut dyn Write) ->
             let parts = [Some(attack.setting).filter(|it| !it.is_empty()), attack.run.close.sentence(), harm];
             ("broken", Vec::from_iter(parts.into_iter().flatten()).join(" "), Some(attack.end))
         }
-        CureVerdict::Refused(mistake) => {
+        FixVerdict::Refused(mistake) => {
             let fits = |given: &Version| keeps_header(&given.text, text);
             let meant = all(order.lesson.as_deref())?.into_iter().find(|it| fits(&it.spec.given));
             let why = match meant.filter(|_| !fits(&spec.given)).map(|it| it.id) {
@@ -80,7 +80,7 @@ pub(super) fn judge(order: &Order, id: &str, text: &str, out: &mut dyn Write) ->
                 }
                 None => shown(&mistake, text),
             };
-            return Err(Stop::Refused(format!("{}: {why}", order.file.display())));
+            return Err(CliError::Refused(format!("{}: {why}", order.file.display())));
         }
     };
     if order.json {

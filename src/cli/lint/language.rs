@@ -9,7 +9,7 @@ use lightcone_course::lesson::{self, Outline, Problem, Report, StagedLesson, Ste
 use lightcone_words::{has_placeholders_of, placeholders};
 
 use super::{files_in, text};
-use crate::Stop;
+use crate::CliError;
 use crate::words::{self, English, File};
 
 /// Name of the string catalogue, whose presence marks a folder as a translation.
@@ -171,7 +171,7 @@ const MAX_LISTED: usize = 5;
 
 /// Lints a translation, and returns reports on missing content, each lesson and the catalogue. Reports with
 /// errors come last, where they are most visible.
-pub(super) fn reports(folder: &Path) -> Result<Vec<Report>, Stop> {
+pub(super) fn reports(folder: &Path) -> Result<Vec<Report>, CliError> {
     let (english, catalogue, lessons) = (words::english(), folder.join(CATALOGUE), folder.join("lessons"));
     let content = text(&catalogue)?;
     let (of_catalogue, known) = of_catalogue(&catalogue.display().to_string(), &content, &english);
@@ -310,7 +310,7 @@ fn listed(text: &str) -> String {
 }
 
 /// Lints a translated lesson, and reports differences from the original that would affect progress or grades.
-fn of_lesson(folder: &Path, file: &Path) -> Result<Report, Stop> {
+fn of_lesson(folder: &Path, file: &Path) -> Result<Report, CliError> {
     let (name, own) = (file.display().to_string(), text(file)?);
     let mut report = lesson_file::lint(&name, &own);
     let (file_name, id) = (file.file_name().unwrap_or_default(), lesson::id_of(&name));

@@ -2,10 +2,10 @@
 
 use std::io::{self, Write};
 
-use lightcone_course::board::{Board, Move, Verb};
+use lightcone_course::board::{Board, Move, MoveKind};
 use lightcone_course::lesson::StagedLesson;
 use lightcone_course::lesson::puzzle::Version;
-use lightcone_course::puzzle::{self, CureVerdict, Examined, Referee};
+use lightcone_course::puzzle::{self, FixVerdict, SearchedProgram, FixVerifier};
 use lightcone_words::controls::printable;
 
 /// Number of games played with random moves to estimate a puzzle's difficulty.
@@ -14,7 +14,7 @@ const BLIND_GAMES: usize = 1_000;
 pub(super) fn write(lesson: &StagedLesson, out: &mut dyn Write) -> io::Result<()> {
     for (staging, id) in lesson.staging.iter().zip(lesson.ids.all()) {
         let Some(spec) = staging.puzzle.as_ref().filter(|spec| !spec.is_later_round()) else { continue };
-        let Ok(given) = Examined::of(spec.board(None)) else { continue };
+        let Ok(given) = SearchedProgram::of(spec.board(None)) else { continue };
         let Some(won) = given.shortest() else { continue };
         let (par, blind) = (won.columns().len(), given.solver.blind_wins(BLIND_GAMES));
         writeln!(
@@ -24,16 +24,16 @@ pub(super) fn write(lesson: &StagedLesson, out: &mut dyn Write) -> io::Result<()
         )?;
         write_ending(&spec.given, &won, out)?;
         for (nth, cure) in spec.cures.iter().enumerate() {
-            let Ok((cured, verdict)) = Examined::with_sentence(spec.board(Some(nth))) else { continue };
+            let Ok((cured, verdict)) = SearchedProgram::with_sentence(spec.board(Some(nth))) else { continue };
             let (replayed, _) = puzzle::replayed(&won, &cured.start);
             let same = if replayed.harm().is_some() { " The same order breaks it:" } else { "" };
             writeln!(out, "  fix {}: {verdict}{same}", nth + 1)?;
             let game = cured.failing_run().filter(|_| replayed.harm().is_none()).unwrap_or(replayed);
             write_ending(&cure.version, &game, out)?;
             if !cure.is_sound && game.harm().is_none() {
-                match Referee::new(spec, &cure.version.text).run() {
-                    CureVerdict::Missed(why) => writeln!(out, "    {}", printable(&why))?,
-                    CureVerdict::Broken(attack) => {
+                match FixVerifier::new(spec, &cure.version.text).run() {
+                    FixVerdict::Missed(why) => writeln!(out, "    {}", printable(&why))?,
+                    FixVerdict::Broken(attack) => {
                         writeln!(out, "    {}", printable(&attack.setting))?;
                         write_ending(&cure.version, &attack.end, out)?;
                     }
@@ -50,11 +50,11 @@ pub(crate) fn write_game(version: &Version, game: &Board, out: &mut dyn Write) -
     let (trace, causes) = (game.engine().trace(), puzzle::causes(version, game));
     for (place, column) in game.columns().iter().enumerate() {
         let verb = match column.made.verb() {
-            Verb::Deliver => "gets",
-            Verb::Ring => "times out:",
-            Verb::Lose => "never gets",
-            Verb::Copy => "will get twice:",
-            Verb::Restart | Verb::Script => "restarts",
+            MoveKind::Deliver => "gets",
+            MoveKind::Ring => "times out:",
+            MoveKind::Lose => "never gets",
+            MoveKind::Copy => "will get twice:",
+            MoveKind::Restart | MoveKind::Script => "restarts",
         };
         let node = column.node.map_or("", |node| trace.name(node));
         let mut parts = vec![format!("{node} {verb} {}", column.label).trim_end().to_owned()];

@@ -2,7 +2,7 @@
 //! same moves as a puzzle.
 
 use lightcone_app::matrix::thousands;
-use lightcone_course::board::{Board, Budget, Column, Verb};
+use lightcone_course::board::{Board, Budget, Column, MoveKind};
 use lightcone_course::explore::every_order::DRAWN;
 use lightcone_course::explore::searcher::{Searched, Searcher};
 use lightcone_course::explore::solver::{MAX_STATES, Solver, Solving, Verdict};
@@ -10,7 +10,7 @@ use lightcone_course::scenes::RunSpec;
 use lightcone_words::controls::printable;
 
 use super::Found;
-use crate::Stop;
+use crate::CliError;
 
 /// The result message for a program without assertions.
 pub(super) const NO_ASSERTION: &str =
@@ -26,10 +26,10 @@ pub(super) struct AllOrders {
 
 impl AllOrders {
     /// Starts an exhaustive search of `spec`, within the limits given to `--moves`.
-    pub(super) fn new(spec: &RunSpec, moves: &str) -> Result<Self, Stop> {
+    pub(super) fn new(spec: &RunSpec, moves: &str) -> Result<Self, CliError> {
         let budget = Budget::read(moves, spec.start().trace().names());
-        let start = Board::new(spec, budget.map_err(|why| Stop::Refused(format!("--moves: {why}")))?);
-        let solver = Solver::new(&start).map_err(|why| Stop::Refused(format!("--orders: {why}")))?;
+        let start = Board::new(spec, budget.map_err(|why| CliError::Refused(format!("--moves: {why}")))?);
+        let solver = Solver::new(&start).map_err(|why| CliError::Refused(format!("--orders: {why}")))?;
         Ok(Self { solving: solver.search(&start), start, solver, result: None })
     }
 
@@ -54,7 +54,7 @@ fn lap(game: &Board) -> Option<String> {
     let told = |column: &Column| {
         let node = column.node.map_or("", |node| game.engine().trace().name(node));
         match column.made.verb() {
-            Verb::Ring => format!("{node}'s timer “{}” fires", column.label),
+            MoveKind::Ring => format!("{node}'s timer “{}” fires", column.label),
             _ => format!("{node} gets {}", column.label),
         }
     };

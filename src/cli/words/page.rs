@@ -5,7 +5,7 @@
 //! `-` excludes the matches. `tests/browser/languages.test.mjs` compares the result with what the page shows.
 
 use lightcone_analysis::practice::Kind;
-use lightcone_app::next::{Learner, Thing};
+use lightcone_app::next::{Learner, PathItem};
 use lightcone_app::practice::ways::{KINDS, PUZZLES};
 use lightcone_course::lesson::{StagedLesson, syllabus};
 
@@ -128,11 +128,11 @@ pub(super) fn patterns(lesson: &StagedLesson) -> Vec<String> {
 
 /// Returns the key patterns for the recap, puzzle or problem that follows `lesson` in the course, if any.
 fn next_thing(lesson: &'static str) -> Option<String> {
-    let (learner, own) = (Learner { stored: &|_| None, listed: &[], own: &|_| None }, Thing::Lesson(lesson));
+    let (learner, own) = (Learner { stored: &|_| None, listed: &[], own: &|_| None }, PathItem::Lesson(lesson));
     match learner.path().contains(&own).then(|| learner.next(Some(own)))? {
-        Thing::Recap(recap) => Some(format!("recap.of recap.ending part.{}", recap.id())),
-        Thing::Puzzle(id) => Some(format!("next.puzzle drill.puzzle.{id}")),
-        Thing::Problem(kind) => Some(format!("next.problem practice.{}.title", kind.id())),
+        PathItem::Recap(recap) => Some(format!("recap.of recap.ending part.{}", recap.id())),
+        PathItem::Puzzle(id) => Some(format!("next.puzzle drill.puzzle.{id}")),
+        PathItem::Problem(kind) => Some(format!("next.problem practice.{}.title", kind.id())),
         _ => None,
     }
 }

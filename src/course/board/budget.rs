@@ -3,7 +3,7 @@
 use lightcone_engine::base::NodeId;
 use lightcone_words::{say, translated};
 
-use super::Verb;
+use super::MoveKind;
 
 /// The largest count accepted when parsing a move budget.
 const MAX: u8 = 99;
@@ -63,14 +63,14 @@ impl Budget {
     }
 
     /// Returns the number of moves allowed of the given kind, or `None` for no limit.
-    pub fn count(self, verb: Verb) -> Option<u8> {
+    pub fn count(self, verb: MoveKind) -> Option<u8> {
         match verb {
-            Verb::Deliver => self.deliveries,
-            Verb::Ring => self.rings,
-            Verb::Lose => Some(self.losses),
-            Verb::Copy => Some(self.copies),
-            Verb::Restart => Some(self.restarts),
-            Verb::Script => None,
+            MoveKind::Deliver => self.deliveries,
+            MoveKind::Ring => self.rings,
+            MoveKind::Lose => Some(self.losses),
+            MoveKind::Copy => Some(self.copies),
+            MoveKind::Restart => Some(self.restarts),
+            MoveKind::Script => None,
         }
     }
 
@@ -108,7 +108,7 @@ impl Budget {
         limits.into_iter().flatten().collect::<Vec<_>>().join(", ")
     }
 
-    pub(crate) fn allows(self, verb: Verb) -> bool {
+    pub(crate) fn allows(self, verb: MoveKind) -> bool {
         self.count(verb) != Some(0)
     }
 
@@ -117,14 +117,14 @@ impl Budget {
     }
 
     /// Returns the budget that remains after one move of the given kind, which must be allowed.
-    pub(crate) fn after(mut self, verb: Verb) -> Self {
+    pub(crate) fn after(mut self, verb: MoveKind) -> Self {
         match verb {
-            Verb::Deliver => self.deliveries = self.deliveries.map(|count| count - 1),
-            Verb::Ring => self.rings = self.rings.map(|count| count - 1),
-            Verb::Lose => self.losses -= 1,
-            Verb::Copy => self.copies -= 1,
-            Verb::Restart => self.restarts -= 1,
-            Verb::Script => {}
+            MoveKind::Deliver => self.deliveries = self.deliveries.map(|count| count - 1),
+            MoveKind::Ring => self.rings = self.rings.map(|count| count - 1),
+            MoveKind::Lose => self.losses -= 1,
+            MoveKind::Copy => self.copies -= 1,
+            MoveKind::Restart => self.restarts -= 1,
+            MoveKind::Script => {}
         }
         self
     }

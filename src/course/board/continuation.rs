@@ -15,13 +15,13 @@ pub struct Continuation {
     /// The moves that follow automatically after the player's, ignoring the game's limits.
     pub rest: Vec<Move>,
     /// The way in which the run fails after its last move.
-    pub close: Close,
+    pub close: FailureEnding,
 }
 
 /// The way in which a failing run ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Close {
+pub enum FailureEnding {
     /// The last move itself causes the failure.
     Halt,
     /// The run ends in a cycle of this many moves that repeats forever, and in which the `at_end` check
@@ -35,7 +35,7 @@ pub enum Close {
     Check,
 }
 
-impl Close {
+impl FailureEnding {
     /// Returns a sentence that explains a run ending in a cycle or at its time limit, or `None` for other
     /// endings.
     pub fn sentence(self) -> Option<String> {
@@ -77,20 +77,20 @@ impl Board {
 
     /// Ends the run by calling the program's `at_end` check. Does nothing for `Close::Halt`, where the last
     /// move has already failed.
-    pub fn end(&mut self, close: Close) {
-        if close != Close::Halt && let_happen(&Act::End, &mut self.engine).is_ok() {
+    pub fn end(&mut self, close: FailureEnding) {
+        if close != FailureEnding::Halt && let_happen(&Act::End, &mut self.engine).is_ok() {
             self.close = close;
         }
     }
 
     /// Returns the way in which the run reached its failure.
-    pub fn close(&self) -> Close {
+    pub fn close(&self) -> FailureEnding {
         self.close
     }
 
     /// Returns the index of the first move of the run's endless cycle, or `None` if the run does not end in
     /// one.
     pub fn lap_start(&self) -> Option<usize> {
-        if let Close::Lap(moves) = self.close { self.columns.len().checked_sub(moves) } else { None }
+        if let FailureEnding::Lap(moves) = self.close { self.columns.len().checked_sub(moves) } else { None }
     }
 }

@@ -22,7 +22,7 @@ pub enum Move {
 
 /// The kind of a [`Move`], without its target.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Verb {
+pub enum MoveKind {
     /// A message delivery: [`Move::Deliver`].
     Deliver,
     /// The firing of a timer: [`Move::Ring`].
@@ -40,8 +40,8 @@ pub enum Verb {
 /// Identifies a move by its message's content rather than by the message's sequence number, which the solver
 /// does not track.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Key {
-    pub(crate) verb: Verb,
+pub(crate) struct MoveKey {
+    pub(crate) verb: MoveKind,
     pub(crate) node: Option<NodeId>,
     /// The message's sender and payload, and the number of identical messages queued before it. `None` if the
     /// move has no message.
@@ -52,14 +52,14 @@ pub(crate) struct Key {
 
 impl Move {
     /// Returns the kind of this move.
-    pub fn verb(self) -> Verb {
+    pub fn verb(self) -> MoveKind {
         match self {
-            Self::Deliver(_) => Verb::Deliver,
-            Self::Ring(_) => Verb::Ring,
-            Self::Lose(_) => Verb::Lose,
-            Self::Copy(_) => Verb::Copy,
-            Self::Restart(_) => Verb::Restart,
-            Self::Script => Verb::Script,
+            Self::Deliver(_) => MoveKind::Deliver,
+            Self::Ring(_) => MoveKind::Ring,
+            Self::Lose(_) => MoveKind::Lose,
+            Self::Copy(_) => MoveKind::Copy,
+            Self::Restart(_) => MoveKind::Restart,
+            Self::Script => MoveKind::Script,
         }
     }
 

@@ -22,10 +22,10 @@ pub const DRAWN: usize = 200;
 const DRAWN_STEPS: usize = 500;
 
 /// A predicate that returns whether a search state violates the claim.
-type Breaks = Box<dyn Fn(&Noted) -> bool>;
+type ViolationCheck = Box<dyn Fn(&AnnotatedState) -> bool>;
 
 /// A search state, paired with a claim-specific summary of the path that led to it.
-type Noted = (Moment, u32);
+type AnnotatedState = (Moment, u32);
 
 /// The state space searched for a claim: all interleavings, with timers firing only where the claim allows.
 struct Bounded {
@@ -34,14 +34,14 @@ struct Bounded {
 }
 
 impl System for Bounded {
-    type State = Noted;
+    type State = AnnotatedState;
     type Choice = Step;
 
-    fn start(&self) -> Noted {
+    fn start(&self) -> AnnotatedState {
         (self.orders.start(), 0)
     }
 
-    fn choices(&self, (moment, _): &Noted, choices: &mut Vec<Step>) {
+    fn choices(&self, (moment, _): &AnnotatedState, choices: &mut Vec<Step>) {
         self.orders.choices(moment, choices);
         choices.retain(|choice| match choice {
             Step::Timer(node, _) => (self.claim.loses_patience)(&self.orders.node(moment, *node)),
@@ -49,19 +49,19 @@ impl System for Bounded {
         });
     }
 
-    fn next(&self, (moment, noted): &Noted, choice: &Step) -> Noted {
+    fn next(&self, (moment, noted): &AnnotatedState, choice: &Step) -> AnnotatedState {
         let next = self.orders.next(moment, choice);
         let noted = self.claim.notes.map_or(0, |notes| notes(*noted, &self.orders.nodes(&next)));
         (next, noted)
     }
 
-    fn digest(&self, (moment, noted): &Noted) -> u64 {
+    fn digest(&self, (moment, noted): &AnnotatedState) -> u64 {
         self.orders.digest(moment) ^ u64::from(*noted).wrapping_mul(0x9e37_79b9_7f4a_7c15)
     }
 }
 
 impl Bounded {
-    fn is_broken(&self, (moment, noted): &Noted) -> bool {
+    fn is_broken(&self, (moment, noted): &AnnotatedState) -> bool {
         (self.claim.is_broken)(&self.orders.nodes(moment), *noted)
     }
 }
@@ -70,7 +70,7 @@ impl Bounded {
 pub struct Searching {
     run: RunSpec,
     bounded: Rc<Bounded>,
-    search: Search<Rc<Bounded>, Breaks>,
+    search: Search<Rc<Bounded>, ViolationCheck>,
 }
 
 /// The result of searching all interleavings for a violation of a claim.
@@ -104,8 +104,8 @@ impl Searching {
         let powers = Powers { losses: claim.losses, crashes: claim.crashes };
         let bounded = Rc::new(Bounded { claim, orders: Orders::new(run.setup(), powers) });
         let of = Rc::clone(&bounded);
-        let is_bad = move |state: &Noted| of.is_broken(state);
-        let search = Search::new(Rc::clone(&bounded), Box::new(is_bad) as Breaks, MAX);
+        let is_bad = move |state: &AnnotatedState| of.is_broken(state);
+        let search = Search::new(Rc::clone(&bounded), Box::new(is_bad) as ViolationCheck, MAX);
         Ok(Self { run, bounded, search })
     }
 

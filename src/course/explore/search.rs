@@ -185,13 +185,13 @@ impl<S: System, B: Fn(&S::State) -> bool> Search<S, B> {
 }
 
 /// A set of state hashes.
-pub(super) type Digests = HashSet<u64, BuildHasherDefault<Spread>>;
+pub(super) type Digests = HashSet<u64, BuildHasherDefault<DigestHasher>>;
 
 /// A fast hasher that distributes 64-bit digests evenly, whichever of their bits differ.
 #[derive(Default)]
-pub(super) struct Spread(u64);
+pub(super) struct DigestHasher(u64);
 
-impl Hasher for Spread {
+impl Hasher for DigestHasher {
     fn finish(&self) -> u64 {
         self.0
     }

@@ -25,7 +25,7 @@ use lightcone_engine::sim::BadSetting;
 use super::every_order::{self, Found, Searching};
 use crate::scenes::every_order::EveryOrder;
 use crate::scenes::{self, Claim, RunSpec, Scene};
-use conversations::ByConversations;
+use conversations::ConversationSearch;
 use random_faults::{RandomFaults, TURNS};
 
 /// A search that runs incrementally, so that its caller can report progress or cancel it.
@@ -80,7 +80,7 @@ pub fn start(run: &RunSpec) -> Result<Option<Box<dyn Searcher>>, BadSetting> {
     let Some(entry) = scenes::entry(run.scene.id) else { return Ok(None) };
     match (entry.every_order, entry.conversations) {
         (Some(claim), _) => Ok(Some(Box::new(Exhaustive { claim, searching: Searching::new(claim, run)? }))),
-        (None, Some(plan)) => Ok(Some(Box::new(ByConversations::new(plan, run)?))),
+        (None, Some(plan)) => Ok(Some(Box::new(ConversationSearch::new(plan, run)?))),
         (None, None) if run.program().is_some() => Ok(Some(Box::new(RandomFaults::new(run, TURNS, None)))),
         (None, None) => Ok(None),
     }

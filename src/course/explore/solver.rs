@@ -13,13 +13,13 @@ use std::rc::Rc;
 use lightcone_engine::base::{Cause, Chance, NodeId, Seed};
 use lightcone_words::translated;
 
-use self::pass::{Limit, Pass, Passing, Stage};
-use self::words::Doubt;
+use self::pass::{Limit, Pass, RunningPass, Stage};
+use self::words::UndecidedReason;
 pub(crate) use self::words::Proof;
 pub(crate) use super::orders::games::AtEnd;
-use super::orders::games::{Choice, Ending, Games, Position, Series, Timing};
+use super::orders::games::{Choice, Ending, Games, Position, TimeoutSeries, Timing};
 use super::search::Outcome;
-use crate::board::{Board, Budget, Close, Continuation, MAX_MOVES, Move, Verb};
+use crate::board::{Board, Budget, FailureEnding, Continuation, MAX_MOVES, Move, MoveKind};
 use crate::scenes::sandbox;
 
 /// The maximum number of states that one pass of the solver visits.
@@ -58,12 +58,12 @@ pub struct Solving {
     /// moves.
     start: Option<Position>,
     pass: Pass,
-    passing: Option<Passing>,
+    passing: Option<RunningPass>,
     /// The last pass that explored its whole state space, with the number of states that it visited.
     proof: Option<(Pass, usize)>,
     /// The move limits that actually prevented a move in the last complete pass.
     reached: Limit,
-    series: Rc<RefCell<Series>>,
+    series: Rc<RefCell<TimeoutSeries>>,
     is_shortest: bool,
     is_game_safe: bool,
     /// Whether a failure was found that needs timers to fire in an order that the player cannot produce.
@@ -121,7 +121,7 @@ impl Solver {
     pub fn continuation(&self, board: &Board) -> Option<Continuation> {
         let position = self.position(board).filter(|_| self.0.has_at_end())?;
         let Ending::Fails { rest, close } = self.0.ending(&position) else { return None };
-        let is_sure = close == Close::Halt || Doubt::of_inputs(&self.0).is_none();
+        let is_sure = close == FailureEnding::Halt || UndecidedReason::of_inputs(&self.0).is_none();
         played(&self.0, (board, &position), &[], &rest, close).filter(|_| is_sure)
     }
 
@@ -180,7 +180,7 @@ impl Solving {
     /// Returns the number of distinct states visited by the current pass, or by the pass on which the verdict
     /// is based.
     pub fn states(&self) -> usize {
-        self.passing.as_ref().map_or(self.states, Passing::states)
+        self.passing.as_ref().map_or(self.states, RunningPass::states)
     }
 
     /// Returns the move budget that the verdict covers: the board's budget, plus any limit on timers or
@@ -197,10 +197,10 @@ impl Solving {
     /// Returns the move limits that the search added, including the moves already played on the board.
     fn own_limit(&self) -> Limit {
         let (moves, Limit { rings, deliveries }) = (self.board.moves(), self.pass.limit);
-        let with_made = |limit: Option<u8>, verb: Verb| {
+        let with_made = |limit: Option<u8>, verb: MoveKind| {
             Some(limit?.saturating_add(moves.iter().filter(|it| it.verb() == verb).count() as u8))
         };
-        Limit { rings: with_made(rings, Verb::Ring), deliveries: with_made(deliveries, Verb::Deliver) }
+        Limit { rings: with_made(rings, MoveKind::Ring), deliveries: with_made(deliveries, MoveKind::Deliver) }
     }
 
     /// Returns whether the moves in [`Verdict::Breakable`] are known to be a shortest failure within
@@ -222,7 +222,7 @@ impl Solving {
 
     /// Expands up to `states` more states. Returns the verdict, or `None` if the search has not finished.
     pub fn advance(&mut self, states: usize) -> Option<Verdict> {
-        let Some(passing) = &mut self.passing else { return Some(self.undecided(Doubt::Differs)) };
+        let Some(passing) = &mut self.passing else { return Some(self.undecided(UndecidedReason::Differs)) };
         let (outcome, seen) = (passing.advance(states)?, passing.states());
         let verdict = match outcome {
             Outcome::Bad(way) => self.after_failure(&way),
@@ -247,7 +247,7 @@ impl Solving {
 
     fn begin(&mut self, pass: Pass) -> Option<Verdict> {
         self.pass = pass;
-        self.passing = self.start.as_ref().map(|start| Passing::new(&self.games, pass, start, &self.series));
+        self.passing = self.start.as_ref().map(|start| RunningPass::new(&self.games, pass, start, &self.series));
         None
     }
 
@@ -263,43 +263,43 @@ impl Solving {
                 Ending::Fails { rest, close } => (rest, close),
                 Ending::Good => return self.after_limit(),
                 _ if self.pass.is_series() => return self.after_limit(),
-                Ending::Unsettled(moves) => return Some(self.undecided(Doubt::Unsettled(moves))),
-                Ending::Slow(moves) => return Some(self.undecided(Doubt::Slow(moves))),
-                Ending::Starved => return Some(self.undecided(Doubt::Starved)),
+                Ending::Unsettled(moves) => return Some(self.undecided(UndecidedReason::Unsettled(moves))),
+                Ending::Slow(moves) => return Some(self.undecided(UndecidedReason::Slow(moves))),
+                Ending::Starved => return Some(self.undecided(UndecidedReason::Starved)),
             },
         };
         // The moves after a series of timeouts may exceed the delivery budget, and then cannot count as the
         // player's moves.
-        let is_one_way = close == Close::Halt && (rest.is_empty() || start.left.deliveries.is_none());
+        let is_one_way = close == FailureEnding::Halt && (rest.is_empty() || start.left.deliveries.is_none());
         let (way, rest) = match self.pass.is_series() && is_one_way {
             true => (self.games.shortened(start, &[way, &rest].concat()), Vec::new()),
             false => (way.to_vec(), rest),
         };
         let length = way.len() + rest.len();
         if length > MAX_PLAYED {
-            return Some(self.undecided(Doubt::TooLong(length)));
+            return Some(self.undecided(UndecidedReason::TooLong(length)));
         }
         self.is_shortest = rest.is_empty() && !self.pass.is_series();
         match played(&self.games, (&self.board, start), &way, &rest, close) {
-            Some(found) if close == Close::Halt => {
+            Some(found) if close == FailureEnding::Halt => {
                 // Moves beyond the search's own limit may still be within the game's budget.
                 let (moves, mut game) = ([&found.moves[..], &found.rest].concat(), self.board.clone());
                 let is_within = found.rest.is_empty() || moves.iter().all(|made| game.play(*made).is_ok());
                 Some(if is_within { Verdict::Breakable(moves) } else { Verdict::BreakableLater(found) })
             }
             // A program that uses a clock or randomness might continue differently.
-            Some(found) if Doubt::of_inputs(&self.games).is_none() => Some(Verdict::BreakableLater(found)),
+            Some(found) if UndecidedReason::of_inputs(&self.games).is_none() => Some(Verdict::BreakableLater(found)),
             None if self.pass.timing == Timing::Any && self.games.has_many_timers() => {
                 self.has_unplayable = true;
                 self.begin(Pass { timing: Timing::Exact, ..self.pass })
             }
-            None if length > SURELY_PLAYED => Some(self.undecided(Doubt::TooLong(length))),
-            _ => Some(self.undecided(Doubt::Differs)),
+            None if length > SURELY_PLAYED => Some(self.undecided(UndecidedReason::TooLong(length))),
+            _ => Some(self.undecided(UndecidedReason::Differs)),
         }
     }
 
     fn after_completion(&mut self, seen: usize) -> Option<Verdict> {
-        if let Some(doubt) = Doubt::of_inputs(&self.games) {
+        if let Some(doubt) = UndecidedReason::of_inputs(&self.games) {
             return Some(self.undecided(doubt));
         }
         let (passing, budget) = (self.passing.as_ref()?, self.board.budget());
@@ -323,7 +323,7 @@ impl Solving {
     }
 
     fn after_limit(&mut self) -> Option<Verdict> {
-        if let Some(doubt) = Doubt::of_inputs(&self.games) {
+        if let Some(doubt) = UndecidedReason::of_inputs(&self.games) {
             return Some(self.undecided(doubt));
         }
         let (on_rings, on_deliveries) = (self.has_free_timers(), self.board.budget().deliveries.is_none());
@@ -359,15 +359,15 @@ impl Solving {
             return self.begin(Pass::SERIES);
         }
         Some(match self.proof {
-            None => self.undecided(Doubt::TooMany),
-            Some(_) if self.has_unplayable => self.undecided(Doubt::TimerOrder),
+            None => self.undecided(UndecidedReason::TooMany),
+            Some(_) if self.has_unplayable => self.undecided(UndecidedReason::TimerOrder),
             Some(_) => Verdict::Safe,
         })
     }
 
-    fn undecided(&self, doubt: Doubt) -> Verdict {
+    fn undecided(&self, doubt: UndecidedReason) -> Verdict {
         // Report the use of a clock or randomness first, because it also explains the other reasons.
-        Verdict::Unproven(Doubt::of_inputs(&self.games).unwrap_or(doubt).sentence())
+        Verdict::Unproven(UndecidedReason::of_inputs(&self.games).unwrap_or(doubt).sentence())
     }
 }
 
@@ -378,7 +378,7 @@ fn played(
     (board, start): (&Board, &Position),
     way: &[Choice],
     rest: &[Choice],
-    close: Close,
+    close: FailureEnding,
 ) -> Option<Continuation> {
     let (mut position, mut ahead) = (start.clone(), board.clone());
     // The moves were within their budgets where they were found.

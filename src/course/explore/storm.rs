@@ -8,7 +8,7 @@
 use std::ops::Range;
 
 use lightcone_engine::base::{Cause, Chance, Draw, Duration, NodeId, Seed, TrueTime};
-use lightcone_engine::sim::{Act, Action, Disruption, Planned, Settings, Tape};
+use lightcone_engine::sim::{Act, Action, PlannedFaultKind, PlannedFault, Settings, Tape};
 
 use crate::scenes::RunSpec;
 
@@ -21,7 +21,7 @@ const MAX_PLANS: usize = 150;
 
 /// A kind of randomly injected fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Hazard {
+pub(crate) enum StormFaultKind {
     /// Drops 10% or 30% of messages.
     Loss,
     /// Duplicates 10% or 30% of messages. A duplicate is delayed by up to 60, 200 or 600 ms.
@@ -63,7 +63,7 @@ pub(crate) struct Storm<'a> {
 }
 
 /// Selects the kinds of fault that are active for `seed`. Each allowed kind is chosen with probability 1/3.
-pub(crate) fn acting(allowed: &[Hazard], seed: Seed) -> Vec<Hazard> {
+pub(crate) fn acting(allowed: &[StormFaultKind], seed: Seed) -> Vec<StormFaultKind> {
     allowed.iter().copied().filter(|hazard| stream(seed, "acts", *hazard as u64).below(3) == 0).collect()
 }
 
@@ -101,7 +101,7 @@ pub(crate) fn break_reliable(settings: &mut Settings, rates: [i64; 3], lag: Dura
 impl Storm<'_> {
     /// Returns `run` with the given seed and random faults of the kinds in `acting`. Its existing parameters
     /// are preserved, and its interventions follow the generated ones.
-    pub(crate) fn draw(&self, run: &RunSpec, seed: Seed, acting: &[Hazard]) -> RunSpec {
+    pub(crate) fn draw(&self, run: &RunSpec, seed: Seed, acting: &[StormFaultKind]) -> RunSpec {
         let mut stormy = run.clone();
         let plan = |planned| Action { after_turn: 0, act: Act::Plan(planned) };
         let plans =
@@ -112,9 +112,9 @@ impl Storm<'_> {
         stormy
     }
 
-    fn set_rates(&self, run: &mut RunSpec, acting: &[Hazard]) {
+    fn set_rates(&self, run: &mut RunSpec, acting: &[StormFaultKind]) {
         let mut draw = stream(run.seed, "rates", 0);
-        let rates = [Hazard::Loss, Hazard::Copies, Hazard::Delay]
+        let rates = [StormFaultKind::Loss, StormFaultKind::Copies, StormFaultKind::Delay]
             .map(|hazard| pick(&mut draw, &[10, 30]) * PERCENT * i64::from(acting.contains(&hazard)));
         let lag = self.units(pick(&mut draw, &[3, 10, 30])).min(self.most_lag);
         let mut settings = run.settings().clone();
@@ -122,13 +122,13 @@ impl Storm<'_> {
         run.set(settings).expect("the shares are below one, and a lag is from a millisecond to minutes");
     }
 
-    fn plans(&self, hazard: Hazard, draw: &mut Draw) -> Vec<Planned> {
-        let throughout = |fault| Planned { from: self.stretch.start, until: self.stretch.end, fault };
+    fn plans(&self, hazard: StormFaultKind, draw: &mut Draw) -> Vec<PlannedFault> {
+        let throughout = |fault| PlannedFault { from: self.stretch.start, until: self.stretch.end, fault };
         match hazard {
-            Hazard::Loss | Hazard::Copies | Hazard::Delay => Vec::new(),
-            Hazard::SlowKinds => {
+            StormFaultKind::Loss | StormFaultKind::Copies | StormFaultKind::Delay => Vec::new(),
+            StormFaultKind::SlowKinds => {
                 let most = self.units(20).min(self.most_lag);
-                let slow = |kind: &String| Disruption::Slow {
+                let slow = |kind: &String| PlannedFaultKind::Slow {
                     kind: kind.clone(),
                     least: Duration(most.0 / 2),
                     most,
@@ -141,21 +141,21 @@ impl Storm<'_> {
                     .take(MAX_PLANS)
                     .collect()
             }
-            Hazard::Stragglers => {
+            StormFaultKind::Stragglers => {
                 let most = Duration(self.delay.0 * pick(draw, &[6, 12, 12])).min(self.most_lag);
-                vec![throughout(Disruption::Stragglers { most })]
+                vec![throughout(PlannedFaultKind::Stragglers { most })]
             }
-            Hazard::Partitions => {
+            StormFaultKind::Partitions => {
                 let longest = pick(draw, &[15, 45]);
                 self.in_stretches(draw, (1, longest), |draw| self.partition(draw))
             }
             // Isolate the node at its broadcast, just after the broadcast arrives, or just after the replies
             // do.
-            Hazard::Ambush => self.in_stretches(draw, (10, 35), |draw| {
-                Some(Disruption::Ambush { after: Duration(self.delay.0 * pick(draw, &[0, 0, 5, 9]) / 4) })
+            StormFaultKind::Ambush => self.in_stretches(draw, (10, 35), |draw| {
+                Some(PlannedFaultKind::Ambush { after: Duration(self.delay.0 * pick(draw, &[0, 0, 5, 9]) / 4) })
             }),
-            Hazard::Crashes => self.crashes(draw),
-            Hazard::CrashStop => {
+            StormFaultKind::Crashes => self.crashes(draw),
+            StormFaultKind::CrashStop => {
                 let mut living: Vec<NodeId> = NodeId::first(self.nodes).collect();
                 let victims = draw.between(1, self.nodes as u64 - 1);
                 let stop = |_| {
@@ -176,32 +176,32 @@ impl Storm<'_> {
         &self,
         draw: &mut Draw,
         (least, most): (u64, u64),
-        fault: impl Fn(&mut Draw) -> Option<Disruption>,
-    ) -> Vec<Planned> {
+        fault: impl Fn(&mut Draw) -> Option<PlannedFaultKind>,
+    ) -> Vec<PlannedFault> {
         let (mut plans, mut from) = (Vec::new(), self.stretch.start);
         while from < self.stretch.end && plans.len() < MAX_PLANS {
             let until = (from + Duration(draw.between(self.units(least).0, self.units(most).0)))
                 .min(self.stretch.end);
-            plans.extend(fault(draw).map(|fault| Planned { from, until, fault }));
+            plans.extend(fault(draw).map(|fault| PlannedFault { from, until, fault }));
             from = until;
         }
         plans
     }
 
-    pub(crate) fn partition(&self, draw: &mut Draw) -> Option<Disruption> {
+    pub(crate) fn partition(&self, draw: &mut Draw) -> Option<PlannedFaultKind> {
         let (node, nodes) = (self.node(draw), self.nodes as u64);
         match draw.below(8) {
-            0..4 => Some(Disruption::Isolate { node, one_way: false }),
-            4 => Some(Disruption::Isolate { node, one_way: true }),
+            0..4 => Some(PlannedFaultKind::Isolate { node, one_way: false }),
+            4 => Some(PlannedFaultKind::Isolate { node, one_way: true }),
             5 => {
                 let other = NodeId(((u64::from(node.0) + draw.between(1, nodes - 1)) % nodes) as u16);
-                Some(Disruption::Cut { from: node.min(other), to: node.max(other) })
+                Some(PlannedFaultKind::Cut { from: node.min(other), to: node.max(other) })
             }
             _ => None,
         }
     }
 
-    fn crashes(&self, draw: &mut Draw) -> Vec<Planned> {
+    fn crashes(&self, draw: &mut Draw) -> Vec<PlannedFault> {
         let (every, longest) = (self.units(pick(draw, &[15, 50])), self.units(pick(draw, &[1, 15])));
         let (mut plans, mut from) = (Vec::new(), self.stretch.start);
         loop {
@@ -211,9 +211,9 @@ impl Storm<'_> {
             }
             let down = Some(Duration(draw.between(1, longest.0)));
             if draw.below(6) == 0 {
-                let crash = |node| Disruption::Crash { node, sends: None, down };
+                let crash = |node| PlannedFaultKind::Crash { node, sends: None, down };
                 let until = self.stretch.end;
-                plans.extend(NodeId::first(self.nodes).map(|node| Planned {
+                plans.extend(NodeId::first(self.nodes).map(|node| PlannedFault {
                     from,
                     until,
                     fault: crash(node),
@@ -226,9 +226,9 @@ impl Storm<'_> {
 
     /// Plans a crash. With probability 1/2 it interrupts a handler, either before its first send or between
     /// two sends.
-    fn crash(&self, node: NodeId, from: TrueTime, down: Option<Duration>, draw: &mut Draw) -> Planned {
+    fn crash(&self, node: NodeId, from: TrueTime, down: Option<Duration>, draw: &mut Draw) -> PlannedFault {
         let sends = (draw.below(2) == 0).then(|| draw.below(self.nodes as u64 - 1) as u16);
-        Planned { from, until: self.stretch.end, fault: Disruption::Crash { node, sends, down } }
+        PlannedFault { from, until: self.stretch.end, fault: PlannedFaultKind::Crash { node, sends, down } }
     }
 
     pub(crate) fn node(&self, draw: &mut Draw) -> NodeId {

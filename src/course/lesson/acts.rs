@@ -4,7 +4,7 @@
 use lightcone_engine::base::{Duration, NodeId, TrueTime, WallReading};
 use lightcone_engine::sim::{Act, Action, Engine, NodeStatus};
 
-use super::block::{Bad, NO_LINE};
+use super::block::{BlockError, NO_LINE};
 use super::quantity::{length_of, time};
 use super::reader::Reader;
 use super::{Moment, Until, treason};
@@ -37,13 +37,13 @@ pub(super) fn is_act(set: &str) -> bool {
 }
 
 /// Parses interventions and adds them to `run`. Each is given as its line offset and its text.
-pub(super) fn add(run: &mut RunSpec, acts: &[(usize, &str)]) -> Result<(), Bad> {
+pub(super) fn add(run: &mut RunSpec, acts: &[(usize, &str)]) -> Result<(), BlockError> {
     add_behind(run, Vec::new(), Vec::new(), acts)
 }
 
 /// Copies the interventions of `own` to `run` where possible, keeping their times and target messages, and
 /// then adds `acts`.
-pub(super) fn repeat(own: &RunSpec, run: &mut RunSpec, acts: &[(usize, &str)]) -> Result<(), Bad> {
+pub(super) fn repeat(own: &RunSpec, run: &mut RunSpec, acts: &[(usize, &str)]) -> Result<(), BlockError> {
     let (mut engine, mut timed, mut on_messages) = (own.start(), Vec::new(), Vec::new());
     for Action { act, after_turn } in own.tape.actions().iter().filter(|action| !action.act.is_treason()) {
         match act {
@@ -66,7 +66,7 @@ fn add_behind(
     mut timed: Vec<Timed>,
     mut on_messages: Vec<(usize, Act)>,
     acts: &[(usize, &str)],
-) -> Result<(), Bad> {
+) -> Result<(), BlockError> {
     if acts.is_empty() && timed.is_empty() && on_messages.is_empty() {
         return Ok(());
     }
@@ -162,7 +162,7 @@ fn read(reader: &Reader, text: &str) -> Result<(TrueTime, Move), String> {
 
 /// Executes `bare` with the given interventions, and stores the recorded tape in `run`. Returns the error for
 /// the first one that failed, if any.
-fn record(run: &mut RunSpec, bare: &RunSpec, timed: &[Timed], on_messages: &[(usize, Act)]) -> Option<Bad> {
+fn record(run: &mut RunSpec, bare: &RunSpec, timed: &[Timed], on_messages: &[(usize, Act)]) -> Option<BlockError> {
     let mut recorder = Recorder { engine: bare.start(), waiting: on_messages.to_vec() };
     recorder.act_on_messages();
     let mut refused = None;

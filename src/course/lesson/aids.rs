@@ -12,7 +12,7 @@ use lightcone_engine::base::TrueTime;
 pub use self::fuse::{Fuse, FuseSpec};
 pub use self::outcome::{OutcomeSpec, Reading};
 pub use self::twins::Twins;
-use super::block::{Bad, Line};
+use super::block::{BlockError, Line};
 use super::reader::Reader;
 use super::{Along, Moment, Pick, Staging, Until, nearest};
 use crate::scenes::Evidence;
@@ -66,7 +66,7 @@ impl Aids {
         reader: &Reader,
         (moment, staging): (&Moment, &Staging),
         lines: &[Line<'_>],
-        bad: &mut Vec<Bad>,
+        bad: &mut Vec<BlockError>,
     ) -> Self {
         let (mut aids, mut twins) = (Self::default(), Vec::new());
         for &(place, key, value) in lines {

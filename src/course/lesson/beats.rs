@@ -5,11 +5,11 @@
 
 use lightcone_engine::base::TrueTime;
 
-use super::block::{Bad, Line, split_key};
+use super::block::{BlockError, Line, split_key};
 use super::names::{self, Names};
 use super::reader::Reader;
 use super::sanitize::{inline, marked};
-use super::source::Stated;
+use super::source::StatedFact;
 use super::{Moment, Said, StagedStep, Staging, Step, StepKind, Until, moment, nearest};
 use crate::scenes::RunSpec;
 
@@ -41,7 +41,7 @@ pub struct Beat {
     pub keys: Vec<(String, String)>,
     /// Whether this beat shows the same run and time window as the previous one.
     pub is_continued: bool,
-    pub(super) facts: Vec<Stated>,
+    pub(super) facts: Vec<StatedFact>,
 }
 
 // Compare the source, because runs and facts do not implement `Eq`.
@@ -61,7 +61,7 @@ impl Beat {
 }
 
 /// An unparsed beat: its sentence, its line offset in the block, and its `key: value` lines.
-struct Written<'t> {
+struct RawBeat<'t> {
     place: usize,
     sentence: &'t str,
     lines: Vec<Line<'t>>,
@@ -74,7 +74,7 @@ pub(super) fn read(
     first_line: usize,
     own: &RunSpec,
     of_step: &[Line<'_>],
-    bad: &mut Vec<Bad>,
+    bad: &mut Vec<BlockError>,
 ) -> Vec<Beat> {
     let is_inherited = |(_, key, _): &&Line<'_>| !is_of_task(key) && *key != "as";
     let mut lines: Vec<Line<'_>> = of_step.iter().filter(is_inherited).copied().collect();
@@ -112,8 +112,8 @@ fn is_of_task(key: &str) -> bool {
     TASK_KEYS.split(' ').any(|word| word == family(key))
 }
 
-fn split<'t>(block: &'t str, bad: &mut Vec<Bad>) -> Vec<Written<'t>> {
-    let mut all: Vec<Written<'t>> = Vec::new();
+fn split<'t>(block: &'t str, bad: &mut Vec<BlockError>) -> Vec<RawBeat<'t>> {
+    let mut all: Vec<RawBeat<'t>> = Vec::new();
     for (place, line) in block.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
         let pair = split_key(line).map(|(key, value)| (key.trim(), value.trim()));
         let mut refuse = |why: &str| bad.push((place, why.to_owned()));
@@ -121,7 +121,7 @@ fn split<'t>(block: &'t str, bad: &mut Vec<Bad>) -> Vec<Written<'t>> {
             (false, Some((key, _)), _) if OWN_KEYS.contains(&key) || key == "set" => {
                 refuse("this line would be shown as a sentence; indent it below its beat's sentence");
             }
-            (false, ..) => all.push(Written { place, sentence: line.trim(), lines: Vec::new() }),
+            (false, ..) => all.push(RawBeat { place, sentence: line.trim(), lines: Vec::new() }),
             (true, Some((key, value)), Some(beat)) => beat.lines.push((place, key, value)),
             (true, ..) => {
                 refuse("write a beat's sentence on one unindented line, and indent `key: value` below it");
@@ -142,9 +142,9 @@ fn split<'t>(block: &'t str, bad: &mut Vec<Bad>) -> Vec<Written<'t>> {
 /// have changed.
 fn replace_lines<'t>(
     lines: &mut Vec<Line<'t>>,
-    beat: &Written<'t>,
+    beat: &RawBeat<'t>,
     of_step: &[Line<'t>],
-    bad: &mut Vec<Bad>,
+    bad: &mut Vec<BlockError>,
 ) -> bool {
     let before = lines.len();
     lines.retain(|(_, key, _)| {
@@ -170,7 +170,7 @@ fn replace_lines<'t>(
     kept != before || kept != lines.len()
 }
 
-impl Written<'_> {
+impl RawBeat<'_> {
     /// Builds the beat for the given run and view. Anything listed under its `appears` key is hidden in the
     /// `earlier` beats.
     fn beat(
@@ -178,7 +178,7 @@ impl Written<'_> {
         first_line: usize,
         (moment, staging, reader): &(Moment, Staging, Reader),
         earlier: &mut [Beat],
-    ) -> Result<Beat, Bad> {
+    ) -> Result<Beat, BlockError> {
         let (mut from, mut to, mut facts) = (None, None, Vec::new());
         for &(place, key, value) in &self.lines {
             let at = |why: String| (place, why);
@@ -188,7 +188,7 @@ impl Written<'_> {
                 "appears" => hide(earlier, &moment.run, &reader.names, value).map_err(at)?,
                 "shows" => {
                     let (text, fact) = (value.to_owned(), reader.fact(value).map_err(at)?);
-                    facts.push(Stated { line: first_line + place, choice: None, text, fact });
+                    facts.push(StatedFact { line: first_line + place, choice: None, text, fact });
                 }
                 _ => {}
             }

@@ -1,9 +1,9 @@
 //! Splits a block into `key: value` lines, and lists the keys of a `run` block.
 
-use super::nearest::{self, Known};
+use super::nearest::{self, Candidate};
 
 /// An error in a lesson block: the zero-based line offset and a message.
-pub(super) type Bad = (usize, String);
+pub(super) type BlockError = (usize, String);
 
 /// The line offset for an error that concerns the whole block. Such an error is reported at the first line.
 pub(super) const NO_LINE: usize = usize::MAX;
@@ -16,18 +16,18 @@ pub(super) const KEYS: &str = "scene, set, asked at, before, until, as, along, w
 /// A line of a lesson block: its zero-based offset, its key and its value.
 pub(super) type Line<'t> = (usize, &'t str, &'t str);
 
-pub(super) fn keys() -> Vec<Known> {
+pub(super) fn keys() -> Vec<Candidate> {
     nearest::plain(&KEYS.split(", ").collect::<Vec<_>>())
 }
 
 /// Splits a block into its `key: value` lines, failing at the first malformed one.
-pub(super) fn lines(block: &str) -> Result<Vec<Line<'_>>, Bad> {
+pub(super) fn lines(block: &str) -> Result<Vec<Line<'_>>, BlockError> {
     let (lines, bad) = lines_and_mistakes(block);
     bad.into_iter().next().map_or(Ok(lines), Err)
 }
 
 /// Returns the `key: value` lines of a block, and an error for each malformed line.
-pub(super) fn lines_and_mistakes(block: &str) -> (Vec<Line<'_>>, Vec<Bad>) {
+pub(super) fn lines_and_mistakes(block: &str) -> (Vec<Line<'_>>, Vec<BlockError>) {
     let (mut lines, mut bad) = (Vec::new(), Vec::new());
     for (place, line) in block.lines().map(str::trim).enumerate().filter(|(_, line)| !line.is_empty()) {
         match split_key(line) {

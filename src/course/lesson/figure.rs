@@ -8,7 +8,7 @@ use lightcone_engine::clocks::{self, ClockEntry};
 use lightcone_engine::sim::{Engine, Trace};
 
 use super::Said;
-use super::block::{Bad, Line};
+use super::block::{BlockError, Line};
 use super::reader::Reader;
 use crate::scenes::{self, Evidence, RunSpec};
 
@@ -33,7 +33,7 @@ pub struct Figure {
 
 impl Figure {
     /// Creates a figure, configured by the lines of its step's `run` block. Errors are appended to `bad`.
-    pub(super) fn new(trace: Trace, reader: &Reader, lines: &[Line<'_>], bad: &mut Vec<Bad>) -> Self {
+    pub(super) fn new(trace: Trace, reader: &Reader, lines: &[Line<'_>], bad: &mut Vec<BlockError>) -> Self {
         let mut figure = Self { trace, clock: None, select: None };
         let mut read = |&(place, key, value): &Line<'_>| {
             let at = |why: String| (place, why);

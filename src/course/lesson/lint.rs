@@ -17,8 +17,8 @@ use std::collections::BTreeMap;
 use lightcone_engine::sim::{Act, Engine, Trace};
 
 use super::names::Names;
-use super::nearest::{self, Known};
-use super::source::{Legible, Stated, StepSource};
+use super::nearest::{self, Candidate};
+use super::source::{ParsedExtent, StatedFact, StepSource};
 use super::{
     Choice, Fact, Measure, Moment, Pick, Problem, ReadFigure, Report, StagedLesson, Step, Until, Value, acts,
     read,
@@ -75,7 +75,7 @@ pub fn lint_readable(
             unknown_labels: &unknown_labels,
             report: &mut report,
         };
-        let has_task = source.legible == Legible::Task;
+        let has_task = source.legible == ParsedExtent::Task;
         if has_task {
             check.form(&staged, place);
         }
@@ -92,7 +92,7 @@ pub fn lint_readable(
             check.marks(moment, &staged.staging[place]);
         }
         match (&step.moment, &staged.figures[place]) {
-            _ if source.legible == Legible::Labels => {}
+            _ if source.legible == ParsedExtent::Labels => {}
             (Some(moment), _) if staged.staging[place].finds.is_some() => {
                 check.search_task(moment, &staged.staging[place], search);
             }
@@ -179,7 +179,7 @@ impl Check<'_> {
 
     /// Returns whether a false assertion deserves its own error, rather than following from an unknown label
     /// that was already reported.
-    fn is_founded(&self, stated: &Stated) -> bool {
+    fn is_founded(&self, stated: &StatedFact) -> bool {
         labels::of_fact(&stated.fact).iter().all(|label| self.unknown_labels.get(*label) != Some(&true))
     }
 
@@ -198,7 +198,7 @@ impl Check<'_> {
         }
         for (pick, line) in moment.picks.iter().zip(source.lines("pick")) {
             let is_early = asked.as_ref().is_some_and(|it| pick.find(it.engine.trace()).is_none());
-            if is_early && source.legible == Legible::Task {
+            if is_early && source.legible == ParsedExtent::Task {
                 self.error(
                     line,
                     "this event has not happened when the question is asked; set `asked at` later".to_owned(),
@@ -239,7 +239,7 @@ impl Check<'_> {
 
     fn goal(&mut self, moment: &Moment, solution: &RunSpec, solved: &Evidence<'_>) -> bool {
         let line = self.source.line("solved by");
-        let has_task = self.source.legible == Legible::Task;
+        let has_task = self.source.legible == ParsedExtent::Task;
         if has_task && is_so(moment, &moment.run) {
             self.error(
                 self.source.line("until"),
@@ -344,8 +344,8 @@ impl Check<'_> {
         }
         // Do not suggest marking a different answer on the basis of an unknown label.
         let is_known =
-            |it: &Stated| labels::of_fact(&it.fact).iter().all(|it| !self.unknown_labels.contains_key(*it));
-        let is_founded = source.legible == Legible::Task && source.facts.iter().all(is_known);
+            |it: &StatedFact| labels::of_fact(&it.fact).iter().all(|it| !self.unknown_labels.contains_key(*it));
+        let is_founded = source.legible == ParsedExtent::Task && source.facts.iter().all(is_known);
         let Some(marked) = marked.filter(|_| is_founded) else { return };
         for other in (0..step.choices.len()).filter(|other| *other != marked) {
             let mut own = source.facts.iter().filter(|it| it.choice == Some(other)).peekable();
@@ -421,7 +421,7 @@ fn is_so(moment: &Moment, run: &RunSpec) -> bool {
 }
 
 /// Describes a false assertion, including the measured values.
-fn not_shown(stated: &Stated, evidence: &Evidence<'_>) -> String {
+fn not_shown(stated: &StatedFact, evidence: &Evidence<'_>) -> String {
     let mut text = format!("`{}` is false", stated.text);
     if let Fact::Compare(one, _, other) = &stated.fact {
         for measure in
@@ -453,7 +453,7 @@ fn lacks(pick: &Pick, engine: &Engine, names: &Names) -> String {
     if count > 0 {
         return format!("has only {count} of these events");
     }
-    let mut known: Vec<Known> = Vec::new();
+    let mut known: Vec<Candidate> = Vec::new();
     let mut words = Vec::new();
     for event in trace.events().filter(|event| pick.node.is_none_or(|node| trace.node(*event) == node)) {
         let (kind, word) = (trace.kind(event).name(), trace.label_word(event));

@@ -4,13 +4,13 @@ use lightcone_analysis::quiz::Kind;
 use lightcone_engine::sim::Act;
 
 use super::aids::{self, Aids};
-use super::block::{Bad, KEYS, Line, NO_LINE, list};
+use super::block::{BlockError, KEYS, Line, NO_LINE, list};
 use super::design::{AnswerProgram, DesignLine};
 use super::range::DialRange;
 use super::reader::Reader;
 use super::sanitize::{inline, marked};
 use super::settings::{self, check_setting, find_dial, named_scene, run_of_readable, run_with};
-use super::source::Legible;
+use super::source::ParsedExtent;
 use super::{AnswerMatrix, Look, Moment, Said, Staging, Until, acts, picture};
 use crate::scenes::{RunSpec, board, every_order};
 
@@ -25,8 +25,8 @@ pub(super) fn moment(
     lines: &[Line<'_>],
     is_mended: bool,
     programs: &[AnswerProgram],
-    bad: &mut Vec<Bad>,
-) -> Result<(Moment, Staging), Bad> {
+    bad: &mut Vec<BlockError>,
+) -> Result<(Moment, Staging), BlockError> {
     let own = match lines.iter().find(|(_, key, id)| *key == "scene" && *id != own.scene.id) {
         Some(&(place, _, id)) => RunSpec::of(named_scene(id).map_err(|why| (place, why))?),
         None => own,
@@ -36,7 +36,7 @@ pub(super) fn moment(
     // intended one.
     let has_keyless = !bad.is_empty();
     let is_unknown =
-        |key: &str| !KEYS.split(", ").any(|it| it == key) && Legible::without(key) == Legible::Labels;
+        |key: &str| !KEYS.split(", ").any(|it| it == key) && ParsedExtent::without(key) == ParsedExtent::Labels;
     let is_unsure = || has_keyless || lines.iter().any(|line| is_unknown(line.1));
     // Apply the `set` lines first, because all other lines are resolved against the resulting run.
     let mut sets: Vec<(usize, &str)> = lines
@@ -69,7 +69,7 @@ pub(super) fn moment(
         quiz: Vec::new(),
         shows: Vec::new(),
     };
-    let mut read = |&(place, key, value): &Line<'_>, bad: &mut Vec<Bad>| {
+    let mut read = |&(place, key, value): &Line<'_>, bad: &mut Vec<BlockError>| {
         let at = |why: String| (place, why);
         match key {
             "scene" | "set" | "line" => {}
@@ -171,7 +171,7 @@ pub(super) fn moment(
     for program in programs {
         staging.answer_lines.push((program.answer, program.changed.clone()));
         if moment.tried.iter().all(|(answer, _)| *answer != program.answer) {
-            let in_program = |(place, why): Bad| {
+            let in_program = |(place, why): BlockError| {
                 (place, format!("with the change for answer {}: {why}", program.answer + 1))
             };
             moment.tried.push((program.answer, settings::run(&program.run, &sets).map_err(in_program)?));

@@ -15,7 +15,7 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{EventKind, SpanKind, Trace};
 use lightcone_words::in_english;
 
-use super::nearest::{self, Known};
+use super::nearest::{self, Candidate};
 use crate::scenes::{self, RunSpec};
 
 /// The labels of every scene. Each line has a scene's ID and its labels, separated by `|`. A leading `~`
@@ -32,7 +32,7 @@ const FORMER_NAMES: [(&str, &str); 1] = [("Record", "Storage")];
 #[derive(Clone, Debug)]
 pub struct Names {
     /// The display name and ID of each node.
-    nodes: Vec<Known>,
+    nodes: Vec<Candidate>,
     words: Vec<Word>,
 }
 
@@ -199,7 +199,7 @@ impl Names {
     }
 
     /// Returns the scene's event labels and states, each as its spelling in lessons and its ID.
-    pub(super) fn known(&self) -> Vec<Known> {
+    pub(super) fn known(&self) -> Vec<Candidate> {
         self.words.iter().map(|word| (self.written_among(word.id, true), word.id.to_owned())).collect()
     }
 }
@@ -230,7 +230,7 @@ pub(super) fn row<'r>(labels: &[&'r str], text: &str) -> Option<&'r str> {
 }
 
 /// Returns the rows of a node's state panel, each as its spelling in lessons and its internal label.
-pub(super) fn known_rows(labels: &[&str], is_verbatim: bool) -> Vec<Known> {
+pub(super) fn known_rows(labels: &[&str], is_verbatim: bool) -> Vec<Candidate> {
     let known = |label: &&str| {
         let shown = lightcone_engine::label(label);
         let is_shown = !is_verbatim && row(labels, shown) == Some(label);

@@ -8,16 +8,16 @@ const MAX_NEAR: usize = 3;
 const MAX_LENGTH: usize = 80;
 
 /// A name to suggest, and an alias to match against as well, such as its ID or title.
-pub(super) type Known = (String, String);
+pub(super) type Candidate = (String, String);
 
 /// Converts `names` to suggestion candidates without aliases.
-pub(super) fn plain(names: &[&str]) -> Vec<Known> {
+pub(super) fn plain(names: &[&str]) -> Vec<Candidate> {
     names.iter().map(|name| ((*name).to_owned(), String::new())).collect()
 }
 
 /// Returns the known names most similar to an unknown one, closest first. Names that only share a word are
 /// returned only if none looks like a typo.
-pub(super) fn near<'k>(wrong: &str, known: &'k [Known]) -> Vec<&'k str> {
+pub(super) fn near<'k>(wrong: &str, known: &'k [Candidate]) -> Vec<&'k str> {
     let mut found: Vec<(usize, &str)> = Vec::new();
     for (name, other) in known {
         let least = [name, other].into_iter().filter_map(|text| distance(wrong, text)).min();
@@ -30,19 +30,19 @@ pub(super) fn near<'k>(wrong: &str, known: &'k [Known]) -> Vec<&'k str> {
 }
 
 /// Returns the first known name that differs from the given one only by typos.
-pub(super) fn misspelt<'k>(wrong: &str, known: &'k [Known]) -> Option<&'k str> {
+pub(super) fn misspelt<'k>(wrong: &str, known: &'k [Candidate]) -> Option<&'k str> {
     let is_typo = |text: &str| distance(wrong, text).is_some_and(|it| it < MAX_LENGTH);
     known.iter().find(|(name, other)| is_typo(name) || is_typo(other)).map(|it| it.0.as_str())
 }
 
 /// Returns a hint of the form `perhaps write A or B`, if any known name is similar.
-pub(super) fn guess(wrong: &str, known: &[Known]) -> Option<String> {
+pub(super) fn guess(wrong: &str, known: &[Candidate]) -> Option<String> {
     let near = near(wrong, known);
     (!near.is_empty()).then(|| format!("perhaps write {}", near.join(" or ")))
 }
 
 /// Returns a hint for an unknown name: the similar names from [`guess`], or else a list of all names.
-pub(super) fn advice(wrong: &str, known: &[Known]) -> String {
+pub(super) fn advice(wrong: &str, known: &[Candidate]) -> String {
     guess(wrong, known).unwrap_or_else(|| match known {
         [] => "there are none here, so leave the line out".to_owned(),
         _ => format!("choose one of {}", Vec::from_iter(known.iter().map(|it| it.0.as_str())).join(", ")),

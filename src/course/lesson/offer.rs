@@ -1,6 +1,6 @@
 //! The `mend choices` block, which lists lines of code that a learner can pick instead of typing a fix.
 
-use super::block::Bad;
+use super::block::BlockError;
 use super::program;
 
 /// The name of the fenced block that lists candidate fixes.
@@ -25,7 +25,7 @@ pub struct Offer {
 
 /// Parses a `mend choices` block that starts at `first_line`. `diff` is the step's reference fix, which
 /// applies to the program `given`.
-pub(super) fn read(block: &str, first_line: usize, given: &str, diff: &str) -> Result<Vec<Offer>, Bad> {
+pub(super) fn read(block: &str, first_line: usize, given: &str, diff: &str) -> Result<Vec<Offer>, BlockError> {
     let new: Vec<&str> = diff.lines().filter(|line| line.starts_with('+')).collect();
     let [new] = new[..] else {
         return Err((

@@ -2,7 +2,7 @@
 
 use lightcone_engine::clocks;
 
-use super::block::{Bad, Line, keys, list};
+use super::block::{BlockError, Line, keys, list};
 use super::quantity::window;
 use super::reader::Reader;
 use super::{Along, Look, Staging, StepCaption, beats, nearest, staging};
@@ -16,8 +16,8 @@ pub(super) fn read_line(
     (place, key, value): Line<'_>,
     look: &mut Look,
     staging: &mut Staging,
-    bad: &mut Vec<Bad>,
-) -> Result<(), Bad> {
+    bad: &mut Vec<BlockError>,
+) -> Result<(), BlockError> {
     let at = |why: String| (place, why);
     match key {
         "as" => look.view_as = Some(reader.names.node_id(value).map_err(at)?),

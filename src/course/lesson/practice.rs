@@ -4,7 +4,7 @@
 
 use lightcone_analysis::practice::{Kind, Size};
 
-use super::block::Bad;
+use super::block::BlockError;
 use super::{Step, nearest};
 
 /// The prefix of a step's `exercise` that marks it as a practice problem. [`Step`] cannot gain a field for
@@ -44,7 +44,7 @@ pub enum Origin {
 
 impl ProblemSpec {
     /// Parses a `problem` block. `figure` is the source of the step's figure, if it has one.
-    pub(super) fn read(block: &str, figure: Option<String>) -> Result<Self, Bad> {
+    pub(super) fn read(block: &str, figure: Option<String>) -> Result<Self, BlockError> {
         let (mut kind, mut size, mut seed, mut ask) = (None, Size::default(), None, String::new());
         let (kinds, mut seen) = (Kind::KNOWN.map(Kind::id), Vec::new());
         for (place, line) in block.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {

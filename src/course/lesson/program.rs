@@ -3,7 +3,7 @@
 //!
 //! Must not run the program.
 
-use super::block::Bad;
+use super::block::BlockError;
 use crate::scenes::sandbox;
 use crate::scenes::sandbox::code::{CHECKS, Code};
 
@@ -11,7 +11,7 @@ use crate::scenes::sandbox::code::{CHECKS, Code};
 pub(super) type Lines = (u32, u32);
 
 /// Applies `diff` to `text`, and returns the result with the positions of the added lines.
-pub(super) fn changed(text: &str, diff: &str) -> Result<(String, Vec<Lines>), Bad> {
+pub(super) fn changed(text: &str, diff: &str) -> Result<(String, Vec<Lines>), BlockError> {
     let (mut lines, mut marked): (Vec<(&str, bool)>, _) =
         (text.lines().map(|line| (line, false)).collect(), Vec::new());
     let diff: Vec<(usize, &str)> = diff.lines().enumerate().collect();

@@ -63,7 +63,7 @@ pub struct PuzzleSpec {
     /// The original, buggy program.
     pub given: Version,
     /// The candidate fixes that the player can choose from.
-    pub cures: Vec<Cure>,
+    pub cures: Vec<OfferedFix>,
     /// The bug's usual name, shown once the player has found it.
     pub result: String,
     /// The explanation shown once the player has found the bug.
@@ -146,7 +146,7 @@ pub struct Card {
 
 /// A candidate fix, offered once the player has made the program fail.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Cure {
+pub struct OfferedFix {
     /// A sentence that describes the fix, as HTML.
     pub sentence: String,
     /// Whether the author declares that no move sequence makes the fixed program fail. The linter verifies

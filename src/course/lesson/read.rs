@@ -12,7 +12,7 @@ use std::sync::Arc;
 
 use pulldown_cmark::{Event, HeadingLevel, Tag};
 
-use super::block::{self, Bad};
+use super::block::{self, BlockError};
 use super::file::{front_matter_end, with_plain_indents};
 use super::markdown::{is_fenced, take_block, take_section, text_of};
 use super::reader::Reader;
@@ -40,13 +40,13 @@ pub(super) fn lesson(
     // scene.
     let own =
         || scenes::find(staged.id).or((staged.id == id_of(sandbox::SCENE.id)).then_some(&sandbox::SCENE));
-    let mut source = Source { text, scene: scene.or_else(own), figures, mistakes: RefCell::default() };
+    let mut source = LessonParser { text, scene: scene.or_else(own), figures, mistakes: RefCell::default() };
     let read = source.lesson(&mut staged);
     source.or_note(read);
     (staged, source.mistakes.into_inner())
 }
 
-struct Source<'t> {
+struct LessonParser<'t> {
     text: &'t str,
     /// The lesson's default scene, or `None` for a lesson that has only figures.
     scene: Option<&'static Scene>,
@@ -55,7 +55,7 @@ struct Source<'t> {
 }
 
 /// The state that a step passes on to later steps that have no run or figure of their own.
-struct Shown {
+struct InheritedState {
     reader: Reader,
     staging: Staging,
     figure: Option<Arc<Figure>>,
@@ -63,7 +63,7 @@ struct Shown {
     program: Option<RunSpec>,
 }
 
-impl Source<'_> {
+impl LessonParser<'_> {
     fn bad(&self, at: usize, what: &str) -> Problem {
         Problem::error(self.line(at), what.to_owned())
     }
@@ -166,7 +166,7 @@ impl Source<'_> {
 
     fn steps(&self, mut rest: &[Piece<'_>], staged: &mut StagedLesson) {
         let reader = Reader::new(&RunSpec::of(staged.scene));
-        let mut shown = Shown { reader, staging: Staging::default(), figure: None, program: None };
+        let mut shown = InheritedState { reader, staging: Staging::default(), figure: None, program: None };
         let mut own_ids = Vec::new();
         let mut flips: Vec<(&'static str, Said)> = Vec::new();
         let mut scene_of_flips = staged.scene.id;
@@ -245,7 +245,7 @@ impl Source<'_> {
     }
 
     /// Converts an error in the code block at the byte offset `at` into a diagnostic with a file line number.
-    fn in_block(&self, at: usize, (below, why): Bad) -> Problem {
+    fn in_block(&self, at: usize, (below, why): BlockError) -> Problem {
         Problem::error(self.line(at) + 1 + below, why)
     }
 }

@@ -5,8 +5,8 @@ use lightcone_engine::sim::{BadSetting, Dial, FaultEntry, Settings};
 use lightcone_faults as faults;
 
 use super::acts;
-use super::block::Bad;
-use super::nearest::{self, Known};
+use super::block::BlockError;
+use super::nearest::{self, Candidate};
 use super::quantity::value_of;
 use crate::scenes::board::Board;
 use crate::scenes::{self, RunSpec, Scene};
@@ -39,7 +39,7 @@ impl Board {
 
 /// Builds a run from the valid settings in `sets`. Invalid ones are removed from `sets`, and their errors are
 /// appended to `bad`.
-pub(super) fn run_of_readable(own: &RunSpec, sets: &mut Vec<(usize, &str)>, bad: &mut Vec<Bad>) -> RunSpec {
+pub(super) fn run_of_readable(own: &RunSpec, sets: &mut Vec<(usize, &str)>, bad: &mut Vec<BlockError>) -> RunSpec {
     sets.retain(|set| acts::is_act(set.1) || run(own, &[*set]).map_err(|it| bad.push(it)).is_ok());
     // An intervention may depend on the others, so they are validated together.
     while !sets.is_empty() {
@@ -57,7 +57,7 @@ pub(super) fn run_of_readable(own: &RunSpec, sets: &mut Vec<(usize, &str)>, bad:
 }
 
 /// Builds a run of the scene of `own` with the given settings and interventions. See [`acts`] for the latter.
-pub(super) fn run(own: &RunSpec, sets: &[(usize, &str)]) -> Result<RunSpec, Bad> {
+pub(super) fn run(own: &RunSpec, sets: &[(usize, &str)]) -> Result<RunSpec, BlockError> {
     let (mut settings, mut seed) = (Settings::default(), None);
     let mut done = Vec::new();
     for &(place, set) in sets {
@@ -118,7 +118,7 @@ pub(super) fn run_with(
     own: &RunSpec,
     sets: &[(usize, &str)],
     (place, more): (usize, &str),
-) -> Result<RunSpec, Bad> {
+) -> Result<RunSpec, BlockError> {
     let more = more.split(';').map(|set| (place, set.trim()));
     run(own, &sets.iter().copied().chain(more).collect::<Vec<_>>())
 }
@@ -129,13 +129,13 @@ pub(super) fn assumption(id: &str) -> Result<&'static FaultEntry, String> {
     })
 }
 
-fn known_assumptions() -> Vec<Known> {
+fn known_assumptions() -> Vec<Candidate> {
     faults::ALL.iter().map(|fault| (fault.id.to_owned(), fault.assumption.to_owned())).collect()
 }
 
 /// Returns the full name of every parameter (dial) as a suggestion candidate, with its short ID and its title
 /// as aliases.
-fn known_dials(run: &RunSpec) -> Vec<Known> {
+fn known_dials(run: &RunSpec) -> Vec<Candidate> {
     let of_faults = faults::ALL.iter().map(|fault| (fault.id, fault.dials));
     let mut known = Vec::new();
     for (owner, dials) in [(run.scene.id, run.scene.dials)].into_iter().chain(of_faults) {

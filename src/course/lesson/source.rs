@@ -11,18 +11,18 @@ pub(super) struct StepSource {
     pub answer: usize,
     /// The keys of the `run` block, each with its line number.
     pub keys: Vec<(usize, String)>,
-    pub facts: Vec<Stated>,
+    pub facts: Vec<StatedFact>,
     /// The line number and step ID of the summary's `ends on` key, if present.
     pub ends_on: Option<(usize, String)>,
     /// The line number and table ID of the summary's `board` key, if present.
     pub board: Option<(usize, String)>,
-    pub legible: Legible,
+    pub legible: ParsedExtent,
 }
 
 /// How much of a step with errors could be parsed. The linter checks only that part, so that each error is
 /// reported once.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Legible {
+pub(super) enum ParsedExtent {
     /// Only the step's event labels can be checked.
     Labels,
     /// The step's run and stopping point were parsed, but not the learner's whole task.
@@ -32,7 +32,7 @@ pub(super) enum Legible {
     Task,
 }
 
-impl Legible {
+impl ParsedExtent {
     /// Returns how much of a step can still be checked if its `key` line is invalid. A misspelt key counts as
     /// the most similar valid one.
     pub(super) fn without(key: &str) -> Self {
@@ -55,7 +55,7 @@ impl Legible {
 
 /// An assertion from a `shows` line, with its source text and line number.
 #[derive(Clone, Debug)]
-pub(super) struct Stated {
+pub(super) struct StatedFact {
     pub line: usize,
     /// For `shows N`, the zero-based index of the answer that is correct if this assertion holds.
     pub choice: Option<usize>,
@@ -68,7 +68,7 @@ impl StepSource {
     pub(super) fn forget(&mut self, line: usize) {
         let place = self.keys.iter().position(|it| it.0 == line);
         let key = place.map(|place| self.keys.remove(place).1);
-        self.legible = self.legible.min(key.map_or(Legible::Labels, |key| Legible::without(&key)));
+        self.legible = self.legible.min(key.map_or(ParsedExtent::Labels, |key| ParsedExtent::without(&key)));
     }
 
     /// Returns the number of the first line with `key`, or that of the step's heading if there is none.

@@ -15,7 +15,7 @@ use super::design::DesignLine;
 use super::names::{self, Names};
 use super::nearest;
 use super::range::DialRange;
-use super::source::{Legible, StepSource};
+use super::source::{ParsedExtent, StepSource};
 use super::{Figure, Lesson, Pick, StepCaption, StepIds};
 use crate::scenes::{self, RunSpec, Scene};
 
@@ -145,7 +145,7 @@ impl StagedLesson {
     /// lesson has errors.
     #[doc(hidden)]
     pub fn is_playable(&self, place: usize) -> bool {
-        self.sources.get(place).is_none_or(|source| source.legible == Legible::Task)
+        self.sources.get(place).is_none_or(|source| source.legible == ParsedExtent::Task)
     }
 
     pub(super) fn push(

@@ -3,7 +3,7 @@
 
 use lightcone_words::{say, translated};
 
-use super::block::Bad;
+use super::block::BlockError;
 use super::sanitize::{inline, marked};
 
 /// The keys of a `summary` block with their labels, in display order.
@@ -43,7 +43,7 @@ impl Summary {
 }
 
 /// Parses a `summary` block of `key: Markdown` lines. Keys other than `ends on` and `board` may be repeated.
-pub(super) fn read(block: &str) -> Result<Summary, Bad> {
+pub(super) fn read(block: &str) -> Result<Summary, BlockError> {
     let mut values: [String; ROWS.len()] = Default::default();
     let (mut ends_on, mut board) = (None, None);
     for (place, line) in block.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {

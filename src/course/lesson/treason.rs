@@ -2,9 +2,9 @@
 //! to the tape.
 
 use lightcone_engine::base::{Sort, TrueTime};
-use lightcone_engine::sim::Disruption;
+use lightcone_engine::sim::PlannedFaultKind;
 
-use super::block::Bad;
+use super::block::BlockError;
 use super::quantity::time;
 use super::reader::Reader;
 use crate::scenes::{RunSpec, sandbox};
@@ -29,7 +29,7 @@ pub(super) fn add<'a>(
     run: &mut RunSpec,
     reader: &Reader,
     acts: &[(usize, &'a str)],
-) -> Result<Vec<(usize, &'a str)>, Bad> {
+) -> Result<Vec<(usize, &'a str)>, BlockError> {
     let (mut plans, mut others) = (Vec::new(), Vec::new());
     for &(place, text) in acts {
         match is_plan(text) {
@@ -42,7 +42,7 @@ pub(super) fn add<'a>(
     Ok(others)
 }
 
-fn read(run: &RunSpec, reader: &Reader, text: &str) -> Result<Vec<(TrueTime, Disruption)>, String> {
+fn read(run: &RunSpec, reader: &Reader, text: &str) -> Result<Vec<(TrueTime, PlannedFaultKind)>, String> {
     let source = run.program().map(|_| sandbox::source(run.dials()));
     let traitors = source.as_ref().and_then(|it| it.traitors.as_ref());
     let count = traitors.ok_or("this run has no traitor; add `// traitors: 1` to its program")?.nodes.len();
@@ -61,7 +61,7 @@ fn read(run: &RunSpec, reader: &Reader, text: &str) -> Result<Vec<(TrueTime, Dis
                 "name one distinct node for each traitor in the program's header, which declares {count}"
             ));
         }
-        let plan = |(nth, &node)| (TrueTime::ZERO, Disruption::Traitor { nth, node });
+        let plan = |(nth, &node)| (TrueTime::ZERO, PlannedFaultKind::Traitor { nth, node });
         return Ok(replaced.into_iter().zip(new).map(plan).collect());
     }
     let form = || {
@@ -83,5 +83,5 @@ fn read(run: &RunSpec, reader: &Reader, text: &str) -> Result<Vec<(TrueTime, Dis
     if from > TrueTime::ZERO + source.as_ref().map(|it| it.ends).unwrap_or_default() {
         return Err("the run has ended by then; act earlier".to_owned());
     }
-    Ok(nodes(who)?.into_iter().map(|node| (from, Disruption::Faces { node, first, second })).collect())
+    Ok(nodes(who)?.into_iter().map(|node| (from, PlannedFaultKind::Faces { node, first, second })).collect())
 }

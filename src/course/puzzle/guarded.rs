@@ -5,7 +5,7 @@
 
 use std::ops::Range;
 
-use lightcone_exercises::Mistake;
+use lightcone_exercises::SourceError;
 use lightcone_words::{say, translated};
 
 use crate::lesson::keeps_header;
@@ -54,9 +54,9 @@ impl<'s> Guarded<'s> {
     }
 
     /// Returns an error for the first locked part of the original program that `text` has changed.
-    pub(super) fn changed_lock(&self, text: &str) -> Option<Mistake> {
+    pub(super) fn changed_lock(&self, text: &str) -> Option<SourceError> {
         let (given, own, guards) = (&self.given, Code::of(text), &self.spec.guards);
-        let mistake = |line: u32, what: String, help: String| Some(Mistake { line, column: 1, what, help });
+        let mistake = |line: u32, what: String, help: String| Some(SourceError { line, column: 1, what, help });
         if !keeps_header(&self.spec.given.text, text) {
             let header = Vec::from_iter(self.spec.given.text.lines().take_while(|it| it.starts_with("//")));
             return mistake(

@@ -11,7 +11,7 @@ use crate::lesson::{Problem, Report, StagedLesson};
 use crate::scenes::sandbox::{self, Review};
 
 /// The result of searching a program's runs from its initial state.
-pub struct Examined {
+pub struct SearchedProgram {
     /// The initial board.
     pub start: Board,
     /// The solver, which can be reused for further searches.
@@ -23,33 +23,33 @@ pub struct Examined {
 }
 
 /// A search result with its description, and whether the program is safe within a game's move limit.
-struct Judged {
-    examined: Examined,
+struct DescribedSearch {
+    examined: SearchedProgram,
     sentence: String,
     is_game_safe: bool,
 }
 
-impl Judged {
+impl DescribedSearch {
     fn of(start: Board) -> Result<Self, &'static str> {
         let solver = Solver::new(&start)?;
         let mut solving = solver.search(&start);
         let verdict = solving.run();
         let (sentence, is_game_safe) = (solving.sentence(&verdict), solving.is_game_safe());
         Ok(Self {
-            examined: Examined { verdict, states: solving.states(), start, solver },
+            examined: SearchedProgram { verdict, states: solving.states(), start, solver },
             sentence,
             is_game_safe,
         })
     }
 }
 
-impl Examined {
+impl SearchedProgram {
     /// Runs a search from `start` to completion.
     ///
     /// # Errors
     /// Fails if [`Solver::new`] does.
     pub fn of(start: Board) -> Result<Self, &'static str> {
-        Judged::of(start).map(|judged| judged.examined)
+        DescribedSearch::of(start).map(|judged| judged.examined)
     }
 
     /// Runs a search from `start` to completion, and also returns a sentence that describes the verdict.
@@ -57,7 +57,7 @@ impl Examined {
     /// # Errors
     /// Fails if [`Solver::new`] does.
     pub fn with_sentence(start: Board) -> Result<(Self, String), &'static str> {
-        Judged::of(start).map(|judged| (judged.examined, judged.sentence))
+        DescribedSearch::of(start).map(|judged| (judged.examined, judged.sentence))
     }
 
     /// Returns a run in which the program fails, even if it continues past the end of a game.
@@ -162,7 +162,7 @@ impl Check<'_> {
     }
 
     fn games(&mut self) {
-        let Ok((given, sentence)) = Examined::with_sentence(self.spec.board(None)) else { return };
+        let Ok((given, sentence)) = SearchedProgram::with_sentence(self.spec.board(None)) else { return };
         let Some(won) = given.shortest() else {
             let why = match &given.verdict {
                 Verdict::Safe => {
@@ -231,7 +231,7 @@ impl Check<'_> {
 
     fn cure(&mut self, nth: usize, won: &Board) {
         let cure = &self.spec.cures[nth];
-        let Ok(Judged { examined: cured, sentence, is_game_safe }) = Judged::of(self.spec.board(Some(nth)))
+        let Ok(DescribedSearch { examined: cured, sentence, is_game_safe }) = DescribedSearch::of(self.spec.board(Some(nth)))
         else {
             return;
         };

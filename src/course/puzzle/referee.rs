@@ -4,24 +4,24 @@
 //! The page, the linter and the command line all use this module.
 
 use lightcone_engine::base::NodeId;
-use lightcone_exercises::Mistake;
+use lightcone_exercises::SourceError;
 use lightcone_exercises::sandbox::own_part;
 use lightcone_words::{say, translated};
 
 use super::guarded::{Guarded, with_goal};
-use crate::board::{Board, Budget, Close, Continuation};
+use crate::board::{Board, Budget, FailureEnding, Continuation};
 use crate::explore::solver::{AtEnd, Proof, Solver, Solving, Verdict};
 use crate::lesson::puzzle::{Demand, Goal, PuzzleSpec, run_of};
 use crate::scenes::sandbox::code::Code;
 use crate::scenes::sandbox::{self, HANDLERS};
 
 /// Verifies one fix by running a series of searches.
-pub struct Referee {
+pub struct FixVerifier {
     searches: Vec<Search>,
     /// The number of searches that have passed.
     passed: usize,
     solving: Option<(Board, Solving)>,
-    changed_lock: Option<Mistake>,
+    changed_lock: Option<SourceError>,
     /// The coverage of the assertion search, restricted to the tightest limits of all searches.
     proof: Proof,
     /// The source line that the verdict refers to, if any.
@@ -46,7 +46,7 @@ struct Search {
 
 /// The result of verifying a fix.
 #[derive(Clone)]
-pub enum CureVerdict {
+pub enum FixVerdict {
     /// All searches passed. The message gives the number of states and the bounds, starting with any [limit
     /// that a search imposed itself](Referee::own_limit).
     Holds(String),
@@ -57,10 +57,10 @@ pub enum CureVerdict {
     /// A search was inconclusive. The message explains why, and what to try.
     Undecided(String),
     /// The fix does not compile, or changes locked code.
-    Refused(Mistake),
+    Refused(SourceError),
 }
 
-impl CureVerdict {
+impl FixVerdict {
     /// Returns whether the fix is correct, or `None` if the searches were inconclusive.
     pub fn holds(&self) -> Option<bool> {
         (!matches!(self, Self::Undecided(_))).then_some(matches!(self, Self::Holds(_)))
@@ -80,7 +80,7 @@ pub struct Attack {
     pub setting: String,
 }
 
-impl Referee {
+impl FixVerifier {
     /// Prepares the searches for the fix whose source is `text`. Call [`Self::advance`] to run them.
     pub fn new(spec: &PuzzleSpec, text: &str) -> Self {
         let (guarded, guards, mut searches) = (Guarded::of(spec), &spec.guards, Vec::new());
@@ -160,21 +160,21 @@ impl Referee {
     }
 
     /// Searches up to `states` more states. Returns `None` if there is no verdict yet.
-    pub fn advance(&mut self, states: usize) -> Option<CureVerdict> {
+    pub fn advance(&mut self, states: usize) -> Option<FixVerdict> {
         let Some(search) = self.searches.get(self.passed) else {
             let accepted = self.own_limit().map(|_| translated!("referee.accepted").to_owned());
-            return Some(CureVerdict::Holds(
+            return Some(FixVerdict::Holds(
                 Vec::from_iter([self.proof.sentence()].into_iter().chain(accepted)).join(" "),
             ));
         };
         let Some((start, solving)) = &mut self.solving else {
             if let Some(mistake) = search.mistake().or_else(|| self.changed_lock.clone()) {
-                return Some(CureVerdict::Refused(mistake));
+                return Some(FixVerdict::Refused(mistake));
             }
             let start = Board::new(&run_of(&search.text), search.budget);
             match Solver::checking(&start, search.at_end).map(|solver| solver.search(&start)) {
                 Ok(solving) => self.solving = Some((start, solving)),
-                Err(why) => return Some(CureVerdict::Undecided(why.to_owned())),
+                Err(why) => return Some(FixVerdict::Undecided(why.to_owned())),
             }
             return None;
         };
@@ -203,7 +203,7 @@ impl Referee {
     }
 
     /// Runs the searches until there is a verdict.
-    pub fn run(&mut self) -> CureVerdict {
+    pub fn run(&mut self) -> FixVerdict {
         loop {
             if let Some(verdict) = self.advance(usize::MAX) {
                 return verdict;
@@ -217,32 +217,32 @@ impl Search {
         self.goal.as_ref().map(|goal| goal.demand)
     }
 
-    fn mistake(&self) -> Option<Mistake> {
+    fn mistake(&self) -> Option<SourceError> {
         let mistake = sandbox::check(&self.text).err()?;
         let Some(goal) = &self.goal else { return Some(mistake) };
         let what = say!("referee.unfit", goal = goal.sentence, what = mistake.what);
         let code = Vec::from_iter(goal.conditions().map(String::as_str)).join("; ");
-        Some(Mistake { line: 0, column: 0, what, help: say!("referee.keep-fields", code) })
+        Some(SourceError { line: 0, column: 0, what, help: say!("referee.keep-fields", code) })
     }
 
     /// Converts the solver's verdict into a verdict on the fix, or returns `None` if this search passed. Sets
     /// `line` if the verdict refers to a source line.
-    fn failure(&self, start: &Board, verdict: Verdict, line: &mut Option<u32>) -> Option<CureVerdict> {
+    fn failure(&self, start: &Board, verdict: Verdict, line: &mut Option<u32>) -> Option<FixVerdict> {
         let wanted = self.goal.as_ref().filter(|goal| goal.demand.needs_one_run());
         let varied = (!self.variation.is_empty()).then(|| say!("referee.varied", variation = self.variation));
         let run = match verdict {
-            Verdict::Unproven(why) => return Some(CureVerdict::Undecided(way_out(start, why, line))),
+            Verdict::Unproven(why) => return Some(FixVerdict::Undecided(way_out(start, why, line))),
             Verdict::Safe if varied.is_some() => {
                 return wanted
-                    .map(|_| CureVerdict::Missed(say!("referee.varied-missed", variation = self.variation)));
+                    .map(|_| FixVerdict::Missed(say!("referee.varied-missed", variation = self.variation)));
             }
-            Verdict::Safe => return wanted.map(|goal| CureVerdict::Missed(goal.missed.clone())),
-            Verdict::Breakable(moves) => Continuation { moves, rest: Vec::new(), close: Close::Halt },
+            Verdict::Safe => return wanted.map(|goal| FixVerdict::Missed(goal.missed.clone())),
+            Verdict::Breakable(moves) => Continuation { moves, rest: Vec::new(), close: FailureEnding::Halt },
             Verdict::BreakableLater(run) => run,
         };
         let end = match start.continued(&run) {
             Ok(end) => end,
-            Err(why) => return Some(CureVerdict::Undecided(why)),
+            Err(why) => return Some(FixVerdict::Undecided(why)),
         };
         if wanted.is_some()
             && !has_handler_failed(&end)
@@ -252,13 +252,13 @@ impl Search {
         }
         if self.at_end == AtEnd::Rests && !has_handler_failed(&end) {
             *line = timer_line(&self.cure, &end);
-            return Some(CureVerdict::Missed(say!("referee.expiry", line = line.unwrap_or_default())));
+            return Some(FixVerdict::Missed(say!("referee.expiry", line = line.unwrap_or_default())));
         }
         let (names, without) =
             (start.engine().trace().names(), self.goal.iter().flat_map(|goal| &goal.without));
         let without = without.filter_map(|node| names.get(*node)).map(|node| say!("referee.without", node));
         let setting = Vec::from_iter(varied.into_iter().chain(without)).join(" ");
-        Some(CureVerdict::Broken(Box::new(Attack { start: start.clone(), run, end, setting })))
+        Some(FixVerdict::Broken(Box::new(Attack { start: start.clone(), run, end, setting })))
     }
 }
 

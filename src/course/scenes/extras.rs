@@ -15,7 +15,7 @@ use conversations::ConversationPlan;
 use every_order::EveryOrder;
 use measured::Measured;
 
-type WithProgram = fn(RunSpec, &str) -> Result<RunSpec, lightcone_exercises::Mistake>;
+type WithProgram = fn(RunSpec, &str) -> Result<RunSpec, lightcone_exercises::SourceError>;
 
 /// A catalogue entry: a scene with its optional features, written as
 /// `Entry { score: Some(score), ..Entry::of(&SCENE) }`.

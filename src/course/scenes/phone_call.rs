@@ -79,22 +79,22 @@ pub(super) static ENTRY: Entry = Entry {
 
 /// The method by which the stations timestamp commands.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum By {
+enum StampMethod {
     Wall,
     Hybrid,
     Latest,
     LatestAndWait,
 }
 
-const STAMPS: DialOf<By> = choices!(
+const STAMPS: DialOf<StampMethod> = choices!(
     "stamps",
     say!("dial.phone-call.stamps"),
     say!("dial.phone-call.stamps.effect"),
     [
-        ("wall-clock", say!("dial.phone-call.stamps.wall-clock"), By::Wall),
-        ("hybrid-clock", say!("dial.phone-call.stamps.hybrid-clock"), By::Hybrid),
-        ("interval", say!("dial.phone-call.stamps.interval"), By::Latest),
-        ("interval-and-wait", say!("dial.phone-call.stamps.interval-and-wait"), By::LatestAndWait),
+        ("wall-clock", say!("dial.phone-call.stamps.wall-clock"), StampMethod::Wall),
+        ("hybrid-clock", say!("dial.phone-call.stamps.hybrid-clock"), StampMethod::Hybrid),
+        ("interval", say!("dial.phone-call.stamps.interval"), StampMethod::Latest),
+        ("interval-and-wait", say!("dial.phone-call.stamps.interval-and-wait"), StampMethod::LatestAndWait),
     ],
     "hybrid-clock",
 );
@@ -140,10 +140,10 @@ const WAY: Duration = Duration::millis(1);
 fn stage(dials: Dials<'_>) -> Stage {
     let admits = dials.get(ADMITS);
     let stamps = match dials.get(STAMPS) {
-        By::Wall => Stamps::Wall,
-        By::Hybrid => Stamps::Hybrid,
-        By::Latest => Stamps::Interval(admits, false),
-        By::LatestAndWait => Stamps::Interval(admits, true),
+        StampMethod::Wall => Stamps::Wall,
+        StampMethod::Hybrid => Stamps::Hybrid,
+        StampMethod::Latest => Stamps::Interval(admits, false),
+        StampMethod::LatestAndWait => Stamps::Interval(admits, true),
     };
     let reads_out = dials.get(READS_OUT);
     let mut nodes = vec![
@@ -207,8 +207,8 @@ static CLAIMS: [Claim; 4] = [
         says: say!("claim.phone-call.wait-keeps-order"),
         scope: Scope::EveryRun,
         check: |run| match run.dial(STAMPS) {
-            By::LatestAndWait => Verdict::unless(first_out_of_order(run)),
-            By::Wall | By::Hybrid | By::Latest => Verdict::Holds,
+            StampMethod::LatestAndWait => Verdict::unless(first_out_of_order(run)),
+            StampMethod::Wall | StampMethod::Hybrid | StampMethod::Latest => Verdict::Holds,
         },
     },
     Claim {
@@ -216,14 +216,14 @@ static CLAIMS: [Claim; 4] = [
         says: say!("claim.phone-call.wait-is-twice"),
         scope: Scope::EveryRun,
         check: |run| match run.dial(STAMPS) {
-            By::LatestAndWait => {
+            StampMethod::LatestAndWait => {
                 let least = 2 * run.dial(ADMITS).0 as i64;
                 let trace = run.trace();
                 let is_early =
                     |order: &Stamped| trace.wall(order.done).0 - trace.wall(order.ordered).0 <= least;
                 Verdict::unless(stamped(run).iter().find(|order| is_early(order)).map(|order| order.done))
             }
-            By::Wall | By::Hybrid | By::Latest => Verdict::Holds,
+            StampMethod::Wall | StampMethod::Hybrid | StampMethod::Latest => Verdict::Holds,
         },
     },
     Claim {

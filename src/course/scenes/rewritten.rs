@@ -3,7 +3,7 @@
 
 use lightcone_engine::base::{MessageId, TrueTime};
 use lightcone_engine::sim::{Act, Engine, MessageRef, Trace};
-use lightcone_exercises::Mistake;
+use lightcone_exercises::SourceError;
 
 use super::sandbox::workload::referee::is_judged_in_full;
 use super::{RunSpec, sandbox};
@@ -22,7 +22,7 @@ impl RunSpec {
     ///
     /// # Errors
     /// Fails if the program's header cannot be parsed.
-    pub fn rewritten(&self, text: &str) -> Result<Self, Mistake> {
+    pub fn rewritten(&self, text: &str) -> Result<Self, SourceError> {
         let mut new = self.clone().with_program(text)?;
         // A workload's faults are scheduled by true time, so they do not depend on the program.
         let is_submitted = new.workload().is_some() && is_judged_in_full(&new);

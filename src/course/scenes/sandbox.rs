@@ -40,7 +40,7 @@ use std::sync::Arc;
 
 use lightcone_engine::base::{Duration, EventId, Seed, TrueTime};
 use lightcone_engine::sim::{Act, Engine, Limits, Member, NodeSpec, Role, Script, Topology};
-use lightcone_exercises::Mistake;
+use lightcone_exercises::SourceError;
 use lightcone_exercises::sandbox::{Reply, Request, own_part};
 use lightcone_exercises::workload::appended;
 use lightcone_words::say;
@@ -56,11 +56,11 @@ pub(crate) use source::{CRASH_STOP, PARTITIONS, Source};
 pub use story::{Ending, Sentence, Story, own_words, story};
 #[doc(hidden)]
 pub use traitors::faces_in_words;
-pub(crate) use traitors::{Sides, treason_for, with_treason};
+pub(crate) use traitors::{ByzantineConfig, treason_for, with_treason};
 
 use super::extras::{Entry, breach};
 use super::{Claim, Dials, Evidence, Question, RunSpec, STEADY, Scene, Scope, Stage, Verdict};
-use guest::{Guest, MS};
+use guest::{SandboxNode, MS};
 pub(crate) use monitor::HANDLERS;
 use monitor::{ALWAYS, AT_END};
 use workload::referee::{OWED, RULE};
@@ -190,7 +190,7 @@ fn stage(dials: Dials<'_>) -> Stage {
         horizon: TrueTime::ZERO + source.ends,
         stay_least: Duration::millis(20),
         limits: Limits::default(),
-        spawn: Arc::new(move |_| Box::new(Guest::new(Arc::clone(&source)))),
+        spawn: Arc::new(move |_| Box::new(SandboxNode::new(Arc::clone(&source)))),
     }
 }
 
@@ -213,7 +213,7 @@ impl RunSpec {
     ///
     /// # Errors
     /// Fails if the source is too long or a header comment is invalid.
-    pub fn with_program(self, text: &str) -> Result<Self, Mistake> {
+    pub fn with_program(self, text: &str) -> Result<Self, SourceError> {
         let mut run = if self.scene.id == SCENE.id { self } else { Self::of(&SCENE) };
         let source = Source::read(text)?;
         run.scene = if source.workload.is_some() { &WITH_WORKLOAD } else { &SCENE };
@@ -236,7 +236,7 @@ impl RunSpec {
 ///
 /// # Errors
 /// Returns the first error in the program.
-pub fn check(text: &str) -> Result<(), Mistake> {
+pub fn check(text: &str) -> Result<(), SourceError> {
     let source = Source::read(text)?;
     match interpreter::ask(&source.text, &Request::Read { has_traitors: source.traitors.is_some() }) {
         Reply::Refused(failure) => Err(failure.mistake),
@@ -265,11 +265,11 @@ pub(crate) fn header(text: &str) -> Option<Vec<(String, String)>> {
 }
 
 /// Returns the event at which a sandbox run failed, with the source line and error message.
-pub fn failure(run: &Engine) -> Option<(EventId, Mistake)> {
+pub fn failure(run: &Engine) -> Option<(EventId, SourceError)> {
     let (event, halt) = run.halt()?;
     let what = halt.label.split_once(": ").filter(|_| halt.line > 0).map_or(&*halt.label, |(_, what)| what);
     let what = if [RULE, OWED].contains(&halt.claim) { &halt.sentence } else { what };
-    Some((event, Mistake { line: halt.line, column: 1, what: what.to_owned(), help: String::new() }))
+    Some((event, SourceError { line: halt.line, column: 1, what: what.to_owned(), help: String::new() }))
 }
 
 /// Converts a program into a file that `rustc` can compile, by appending `Net` and, if needed, an empty

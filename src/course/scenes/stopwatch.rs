@@ -308,7 +308,7 @@ static CLAIMS: [Claim; 6] = [
             Midnight::Nothing | Midnight::Forward => Verdict::Broken(None),
             Midnight::Leap if run.dial(JUMP) >= 0 => Verdict::Broken(None),
             Midnight::Leap | Midnight::Slowed => {
-                let is_off = |noted: &Noted| off(run, noted).is_none_or(|(off, _)| off >= 1_000_000);
+                let is_off = |noted: &Measurement| off(run, noted).is_none_or(|(off, _)| off >= 1_000_000);
                 Verdict::unless(noted(run).find(is_off).map(|noted| noted.at))
             }
         },
@@ -316,23 +316,23 @@ static CLAIMS: [Claim; 6] = [
 ];
 
 /// A round-trip time that station G1 measured, with the ping's number and the recording event.
-struct Noted {
+struct Measurement {
     ping: u32,
     took: i64,
     at: EventId,
 }
 
 /// Returns the round-trip times that station G1 has measured since it last started, latest first.
-fn noted<'a>(run: &'a Evidence<'_>) -> impl Iterator<Item = Noted> + 'a {
+fn noted<'a>(run: &'a Evidence<'_>) -> impl Iterator<Item = Measurement> + 'a {
     let trace = run.trace();
     let is_it = |event: &EventId| trace.node(*event) == G1 && trace.label(*event).starts_with(TOOK);
     let events = trace.events().rev().filter(is_it);
     let all = run.state::<Stopwatch>(G1).map(Stopwatch::noted).unwrap_or_default();
-    all.iter().rev().zip(events).map(|(noted, at)| Noted { ping: noted.ping, took: noted.took, at })
+    all.iter().rev().zip(events).map(|(noted, at)| Measurement { ping: noted.ping, took: noted.took, at })
 }
 
 /// Returns whether a measured duration matches the true one, within the clock's drift and resolution.
-fn is_right(run: &Evidence<'_>, noted: &Noted) -> bool {
+fn is_right(run: &Evidence<'_>, noted: &Measurement) -> bool {
     let Some((off, truly)) = off(run, noted) else { return false };
     let clocks = || run.trace().clocks(G1);
     let drift = clocks().map(|clock| clock.drift_ppb().unsigned_abs()).max().unwrap_or(0);
@@ -341,7 +341,7 @@ fn is_right(run: &Evidence<'_>, noted: &Noted) -> bool {
 }
 
 /// Returns the absolute error of a measured duration, and its true length, both in nanoseconds.
-fn off(run: &Evidence<'_>, noted: &Noted) -> Option<(u64, u64)> {
+fn off(run: &Evidence<'_>, noted: &Measurement) -> Option<(u64, u64)> {
     let trace = run.trace();
     let is_ping = |&event: &EventId| event < noted.at && trace.label_number(event) == Some(noted.ping);
     let ping = of_g1(trace, EventKind::Send, PING).filter(is_ping).last()?;

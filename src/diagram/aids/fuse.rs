@@ -6,7 +6,7 @@ use lightcone_words::say;
 
 use super::along;
 use crate::draw::burst;
-use crate::layout::{Row, Sheet};
+use crate::layout::{Row, PictureBuilder};
 use crate::shape::{Anchor, DialState, Direction, Effect, Figure, Font, Handle, Point, Rect, Style};
 use crate::stage::chip::{centred, written};
 use crate::theme::{Colour, Tone};
@@ -40,7 +40,7 @@ pub struct FuseSet {
     pub dial: Option<(String, DialState)>,
 }
 
-pub(super) fn lay(sheet: &mut Sheet<'_>, set: &FuseSet) {
+pub(super) fn lay(sheet: &mut PictureBuilder<'_>, set: &FuseSet) {
     let (frame, now) = (sheet.frame, sheet.view.present(sheet.source.trace.now()));
     let fuses = &set.fuses[set.fuses.len().saturating_sub(MAX_DRAWN)..];
     let (mut labelled, mut sentences) = (Vec::new(), Vec::new());
@@ -107,7 +107,7 @@ fn describe(node: &str, fuse: &Fuse, now: TrueTime) -> (&'static str, String) {
 /// Labels a timeout's bar with its duration. If a dial sets the duration and has no handle yet, the label
 /// becomes a drag handle at the bar's end.
 fn label(
-    sheet: &mut Sheet<'_>,
+    sheet: &mut PictureBuilder<'_>,
     fuse: &Fuse,
     (row, from, tip): (Row, f64, f64),
     dial: Option<&(String, DialState)>,

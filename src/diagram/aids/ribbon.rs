@@ -5,7 +5,7 @@ use lightcone_engine::base::{Duration, MessageId, TrueTime};
 use lightcone_engine::sim::Trace;
 use lightcone_words::say;
 
-use crate::layout::{Sheet, Text};
+use crate::layout::{PictureBuilder, Text};
 use crate::shape::{Figure, Font, Point, Shape, Style};
 use crate::theme::{Colour, Tone};
 use crate::words::rough;
@@ -60,7 +60,7 @@ impl Ribbon {
 
 /// Widens the already laid-out arrows into ribbons, and adds the bar of total times unless a question is
 /// open.
-pub(super) fn lay(sheet: &mut Sheet<'_>, ribbons: &[Ribbon]) {
+pub(super) fn lay(sheet: &mut PictureBuilder<'_>, ribbons: &[Ribbon]) {
     let (trace, end) = (sheet.source.trace, TrueTime(sheet.frame.window.to as u64));
     let now = sheet.view.present(trace.now()).min(end);
     let mut replies = 0;
@@ -87,7 +87,7 @@ pub(super) fn lay(sheet: &mut Sheet<'_>, ribbons: &[Ribbon]) {
 
 /// Draws a ribbon with its arrow as the leading edge. Returns the full arrow's extent along the time axis, in
 /// pixels.
-fn widen(sheet: &mut Sheet<'_>, place: usize, ribbon: &Ribbon, now: TrueTime) -> Option<f64> {
+fn widen(sheet: &mut PictureBuilder<'_>, place: usize, ribbon: &Ribbon, now: TrueTime) -> Option<f64> {
     let (trace, frame) = (sheet.source.trace, sheet.frame);
     let (from, to) = sheet.y(trace.sender(ribbon.message)).zip(sheet.y(trace.receiver(ribbon.message)))?;
     let x = |at: TrueTime| frame.x(at.0 as f64);
@@ -113,7 +113,7 @@ fn widen(sheet: &mut Sheet<'_>, place: usize, ribbon: &Ribbon, now: TrueTime) ->
 }
 
 /// Places a label outside the sender's lane, where the ribbon starts.
-fn label(sheet: &mut Sheet<'_>, ribbon: &Ribbon, text: &str, now: TrueTime) {
+fn label(sheet: &mut PictureBuilder<'_>, ribbon: &Ribbon, text: &str, now: TrueTime) {
     let row = sheet.row(sheet.source.trace.sender(ribbon.message));
     let Some(row) = row.filter(|_| ribbon.leaves <= now) else { return };
     let text = Text(text, Font::Bold, Tone::Ink);
@@ -124,7 +124,7 @@ fn label(sheet: &mut Sheet<'_>, ribbon: &Ribbon, text: &str, now: TrueTime) {
 
 /// Draws a bar that splits the time to the last arrival into latency and transmission, summed over the chain
 /// of messages that led to it.
-fn add_up(sheet: &mut Sheet<'_>, ribbons: &[Ribbon], now: TrueTime) {
+fn add_up(sheet: &mut PictureBuilder<'_>, ribbons: &[Ribbon], now: TrueTime) {
     let (trace, frame) = (sheet.source.trace, sheet.frame);
     let cause =
         |next: &&Ribbon| ribbons.iter().find(|it| it.received == next.sent && it.message < next.message);

@@ -8,7 +8,7 @@ use lightcone_words::say;
 
 use super::outcome::{self, Outcome, wrapped};
 use crate::draw::move_by;
-use crate::instruments::{Effect, Instrument, Twin};
+use crate::instruments::{Effect, Instrument, TextTable};
 use crate::shape::{Action, Anchor, Drawing, Figure, Font, Point, Rect, Style, Target};
 use crate::stage::chip::{centred, written};
 use crate::stage::icons;
@@ -242,14 +242,14 @@ fn targets(source: &Source<'_>, stage: &Stage) -> Vec<Target> {
     targets
 }
 
-fn table(source: &Source<'_>, stage: &Stage) -> Twin {
+fn table(source: &Source<'_>, stage: &Stage) -> TextTable {
     let trace = source.trace;
     let events: std::collections::BTreeSet<_> = stage.picture.dots.iter().map(|dot| dot.event).collect();
     let row = |&event| {
         let node = trace.shown_name(trace.node(event));
         vec![words::exact(trace.at(event)), format!("{node}: {}", words::what_happened(trace, event))]
     };
-    Twin {
+    TextTable {
         head: [say!("twins.time"), say!("twins.event")].map(str::to_owned).to_vec(),
         rows: events.iter().skip(events.len().saturating_sub(MAX_ROWS)).map(row).collect(),
     }

@@ -16,7 +16,7 @@ const OVERHANG: f64 = 16.0;
 const GAP: f64 = 13.0;
 
 /// A state band with its position on the time axis.
-pub(super) struct Strip<'v> {
+pub(super) struct BandLayout<'v> {
     pub(super) band: &'v Band,
     lanes: Lanes,
     /// The start of the band on the time axis, in pixels.
@@ -24,7 +24,7 @@ pub(super) struct Strip<'v> {
     to: f64,
 }
 
-impl<'v> Strip<'v> {
+impl<'v> BandLayout<'v> {
     /// Lays out a band. `times` holds the time-axis positions of the start and of each column. A band that
     /// has not ended extends to `end`.
     pub(super) fn new(band: &'v Band, lanes: Lanes, times: &[f64], end: f64) -> Self {

@@ -1,6 +1,6 @@
 //! Computes Lamport and vector timestamps, and thus the happens-before relation, for a board's moves.
 
-use super::{BoardView, Deed, Origin, Sent, Stamps};
+use super::{BoardView, MoveEffect, Origin, Sent, Stamps};
 
 /// The values of a node's Lamport clock and vector clock.
 #[derive(Clone)]
@@ -24,7 +24,7 @@ impl Clocks {
         let mut all = vec![now.clone()];
         for column in &view.columns {
             let own = &mut now[column.lane];
-            if let Deed::Delivery(Sent { origin, .. }) = column.deed {
+            if let MoveEffect::Delivery(Sent { origin, .. }) = column.deed {
                 let sent = &all[origin.moves][origin.lane];
                 own.lamport = own.lamport.max(sent.lamport);
                 own.vector.iter_mut().zip(&sent.vector).for_each(|(own, sent)| *own = (*own).max(*sent));

@@ -1,7 +1,7 @@
 //! Positions the stops on the time axis: first the played moves, then the endpoints of the withheld messages.
 
 use super::labels::Label;
-use super::{BoardView, Deed, Lanes, Origin, Sent, Stamps};
+use super::{BoardView, MoveEffect, Lanes, Origin, Sent, Stamps};
 use crate::shape::Point;
 
 /// Minimum distance in pixels between two markers on one lane, so that each can be tapped.
@@ -134,7 +134,7 @@ impl<'v> Columns<'v> {
 
     /// Returns the sender's lane if column `nth` duplicates a message.
     fn copied_from(&self, nth: usize) -> Option<usize> {
-        let Deed::Copy(sent) = self.view.columns.get(nth)?.deed else { return None };
+        let MoveEffect::Copy(sent) = self.view.columns.get(nth)?.deed else { return None };
         Some(sent.origin.lane)
     }
 

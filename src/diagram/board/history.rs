@@ -2,15 +2,15 @@
 
 use lightcone_words::say;
 
-use super::bands::Strip;
+use super::bands::BandLayout;
 use super::clocks::Clocks;
 use super::columns::Columns;
 use super::inboxes::thread;
-use super::labels::{Ground, Label};
+use super::labels::{Obstacles, Label};
 use super::outcome::Outcome;
 use super::routes::route;
 use super::text::Lines;
-use super::{BoardView, Deed, Lanes, Origin, Sent, icons};
+use super::{BoardView, MoveEffect, Lanes, Origin, Sent, icons};
 use crate::draw::{burst, head};
 use crate::lanes::{before_end, cross};
 use crate::lettered::lane_tone;
@@ -67,7 +67,7 @@ impl<'v> History<'v> {
 
     pub(super) fn flight(&self) -> Option<[Point; 2]> {
         let last = self.view.columns.len().checked_sub(1).filter(|_| self.view.is_fresh)?;
-        let Deed::Delivery(sent) = self.view.columns[last].deed else { return None };
+        let MoveEffect::Delivery(sent) = self.view.columns[last].deed else { return None };
         Some([self.columns.departure(sent), self.marks[last]])
     }
 
@@ -109,7 +109,7 @@ impl<'v> History<'v> {
         dots.extend(stops().map(|(at, _)| (at, self.mark(at))));
 
         let marks = dots.iter().filter(|(event, at)| self.mark(*event) == *at).map(|(_, at)| *at);
-        let mut ground = Ground::new(lanes, length, marks.collect());
+        let mut ground = Obstacles::new(lanes, length, marks.collect());
         ground.taken.extend(dots.iter().map(|(_, at)| Rect::around(*at, (8.0, 8.0))));
         let arrows =
             stops().filter_map(|(to, sent)| Some(self.arrow(sent?, to, &dots, &mut ground))).collect();
@@ -136,13 +136,13 @@ impl<'v> History<'v> {
             texts.push(Figure { kind: self.fresh(true), ..figure });
         }
         let strips = Vec::from_iter(
-            view.bands.iter().map(|band| Strip::new(band, lanes, &self.columns.times, length)),
+            view.bands.iter().map(|band| BandLayout::new(band, lanes, &self.columns.times, length)),
         );
-        ground.taken.extend(strips.iter().filter_map(Strip::bar));
+        ground.taken.extend(strips.iter().filter_map(BandLayout::bar));
         texts.extend(self.texts(&strips, &mut ground));
         let cones = [Tone::Past, Tone::Future].into_iter().filter_map(|tone| self.cone(tone)).collect();
         let (lane_lines, bands) =
-            ((0..lanes.count).map(lane).collect(), strips.iter().map(Strip::figure).collect());
+            ((0..lanes.count).map(lane).collect(), strips.iter().map(BandLayout::figure).collect());
         let lines = threads.chain(ground.ties).collect();
         Drawing {
             layers: vec![lane_lines, bands, cones, lines, arrows, events, texts],
@@ -179,7 +179,7 @@ impl<'v> History<'v> {
     ///
     /// Move labels are placed before explanatory tags, unless the columns are crowded or a tag would not fit.
     /// A band's label goes on the band if possible, and otherwise into the remaining space.
-    fn texts(&self, strips: &[Strip<'_>], ground: &mut Ground) -> Vec<Figure> {
+    fn texts(&self, strips: &[BandLayout<'_>], ground: &mut Obstacles) -> Vec<Figure> {
         let (mut figures, is_crowded, mut beside) = (Vec::new(), self.columns.is_crowded(), Vec::new());
         for strip in strips {
             let label = Label::of_band(strip.band);
@@ -210,7 +210,7 @@ impl<'v> History<'v> {
     }
 
     /// Positions the labels and tags, and returns those that fit with their rectangles.
-    fn placed(&self, are_tags_first: bool, ground: &mut Ground) -> Vec<(&Label, Rect)> {
+    fn placed(&self, are_tags_first: bool, ground: &mut Obstacles) -> Vec<(&Label, Rect)> {
         let (first, rest): (Vec<_>, Vec<_>) =
             self.labels.iter().partition(|it| it.is_tag() == are_tags_first);
         first
@@ -230,7 +230,7 @@ impl<'v> History<'v> {
 
     /// Draws a message's arrow, curving around the dots of other events, and adds it to the obstacles in
     /// `ground`.
-    fn arrow(&self, sent: Sent, to: Origin, dots: &[(Origin, Point)], ground: &mut Ground) -> Figure {
+    fn arrow(&self, sent: Sent, to: Origin, dots: &[(Origin, Point)], ground: &mut Obstacles) -> Figure {
         let (from, tail, end) = (sent.origin, self.columns.departure(sent), self.mark(to));
         let foreign = dots.iter().filter(|(event, at)| {
             ![from, to].contains(event) && *at != tail && to.moves <= from.moves + MAX_ROUTED
@@ -279,19 +279,19 @@ impl<'v> History<'v> {
         let tone = self.cone_tone(own, own).unwrap_or(plain);
         let mut figure = Figure::new("event", "", Tone::Ink);
         match column.deed {
-            Deed::Loss(_) => figure.shapes.extend(cross(at, 7.0, Style::line(Tone::Lost, 4.0))),
-            Deed::Copy(Sent { origin, .. }) => {
+            MoveEffect::Loss(_) => figure.shapes.extend(cross(at, 7.0, Style::line(Tone::Lost, 4.0))),
+            MoveEffect::Copy(Sent { origin, .. }) => {
                 let (tone, corner) = (lane_tone(origin.lane), |by: f64| at.moved(by - 7.0, by - 5.0));
                 let sheet = |by: f64| Shape::Rect { at: corner(by), width: 14.0, height: 11.0, round: 2.0 };
                 figure
                     .shapes
                     .extend([-3.0, 2.0].map(|by| (sheet(by), Style::fill(tone.filling()).edged(tone, 1.5))));
             }
-            Deed::Timer => figure.shapes.extend(icons::clock(at, 9.0, tone)),
-            Deed::Restart => figure
+            MoveEffect::Timer => figure.shapes.extend(icons::clock(at, 9.0, tone)),
+            MoveEffect::Restart => figure
                 .shapes
                 .push((burst(at, 12.0), Style::fill(Tone::Stage(Colour::Orange)).edged(tone, 1.5))),
-            Deed::Delivery(_) | Deed::Script => {
+            MoveEffect::Delivery(_) | MoveEffect::Script => {
                 figure.shapes.push((Shape::Circle { at, radius: RADIUS }, Style::fill(tone)));
             }
         }

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use super::bands::Strip;
+use super::bands::BandLayout;
 use super::text::{Lines, boxed};
 use super::{BoardView, Lanes, Waiting, icons};
 use crate::lettered::lane_tone;
@@ -75,7 +75,7 @@ impl Inboxes {
         });
         let lasting = view.bands.iter().filter(|band| band.to.is_none());
         let band =
-            |band| Figure { class: "band-rest", ..Strip::continued(band, lanes, self.length + 8.0).figure() };
+            |band| Figure { class: "band-rest", ..BandLayout::continued(band, lanes, self.length + 8.0).figure() };
         vec![
             (0..lanes.count).map(lane).collect(),
             lasting.map(band).collect(),

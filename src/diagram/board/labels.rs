@@ -3,7 +3,7 @@
 
 use super::clocks::Clocks;
 use super::text::{Lines, boxed};
-use super::{BoardView, Deed, Lanes, Origin, bands};
+use super::{BoardView, MoveEffect, Lanes, Origin, bands};
 use crate::lettered::lane_tone;
 use crate::shape::{Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip;
@@ -43,12 +43,12 @@ impl Label {
         for (moves, column) in (1..).zip(&view.columns) {
             let at = Origin { lane: column.lane, moves };
             let (ground, ink) = match column.deed {
-                Deed::Delivery(sent) => {
+                MoveEffect::Delivery(sent) => {
                     (chip::filled(lane_tone(sent.origin.lane)), Tone::Stage(Colour::OnFill))
                 }
-                Deed::Copy(sent) => (chip::hollow(lane_tone(sent.origin.lane)), Tone::Ink),
-                Deed::Loss(_) => (chip::hollow(Tone::Dim).dashed(&[4.0, 3.0]), Tone::Dim),
-                Deed::Timer | Deed::Restart | Deed::Script => (chip::hollow(Tone::Dim), Tone::Ink),
+                MoveEffect::Copy(sent) => (chip::hollow(lane_tone(sent.origin.lane)), Tone::Ink),
+                MoveEffect::Loss(_) => (chip::hollow(Tone::Dim).dashed(&[4.0, 3.0]), Tone::Dim),
+                MoveEffect::Timer | MoveEffect::Restart | MoveEffect::Script => (chip::hollow(Tone::Dim), Tone::Ink),
             };
             let lines = Lines::new(&column.label, Font::Bold, width, 1);
             all.push(Self { at, content: Content::Boxed("chip", lines, ground, ink) });
@@ -112,7 +112,7 @@ impl Label {
 
 /// The obstacles that labels must avoid.
 #[derive(Clone)]
-pub(super) struct Ground {
+pub(super) struct Obstacles {
     lanes: Lanes,
     size: (f64, f64),
     marks: Vec<Point>,
@@ -127,7 +127,7 @@ pub(super) struct Ground {
     pub(super) ties: Vec<Figure>,
 }
 
-impl Ground {
+impl Obstacles {
     pub(super) fn new(lanes: Lanes, length: f64, marks: Vec<Point>) -> Self {
         let Point { x: width, y: height } = lanes.at(length, lanes.breadth);
         let taken = marks.iter().map(|at| Rect::around(*at, (23.0, 23.0))).collect();

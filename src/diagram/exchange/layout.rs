@@ -5,7 +5,7 @@ use lightcone_engine::base::{Duration, EventId, NodeId, TrueTime};
 use super::{End, Exchange, Message, SIMULTANEOUS, Viewport};
 use crate::hit::Hit;
 use crate::lanes::{Lanes, before_end};
-use crate::place::{FLAW, Field, Obstacle, Wish, beside_arrow};
+use crate::place::{FLAW, LabelPlacer, Obstacle, LabelRequest, beside_arrow};
 use crate::shape::{Font, Point, Rect};
 use crate::theme::{Colour, Tone};
 
@@ -62,7 +62,7 @@ pub(super) struct Layout<'a> {
     slope: f64,
     /// Each instant with its position on the axis.
     knots: Vec<(TrueTime, f64)>,
-    field: Field,
+    field: LabelPlacer,
     is_complete: bool,
 }
 
@@ -151,7 +151,7 @@ impl<'a> Layout<'a> {
             breaks,
             slope,
             knots,
-            field: Field::new(0.0, 0.0),
+            field: LabelPlacer::new(0.0, 0.0),
             is_complete: true,
         };
         layout.place_labels();
@@ -189,12 +189,12 @@ impl<'a> Layout<'a> {
         }
     }
 
-    fn obstacles(&self) -> Field {
+    fn obstacles(&self) -> LabelPlacer {
         let (corner, names) = (
             self.lanes.at(self.length, self.lanes.breadth),
             self.lanes.at(self.start - 2.0, self.lanes.breadth),
         );
-        let mut field = Field::new(corner.x, corner.y);
+        let mut field = LabelPlacer::new(corner.x, corner.y);
         field.fill(Rect::between(Point::default(), names));
         self.exchange.events.iter().for_each(|event| field.block(self.dot(event.id), 4.0));
         for message in &self.exchange.messages {
@@ -280,7 +280,7 @@ impl<'a> Layout<'a> {
                 places.extend(self.around(&label, from, 1.0, 6.0).into_iter().take(3));
             }
             // A chip on another arrow would appear to label that arrow.
-            let wish = Wish { size: (width, height), ..Wish::default() };
+            let wish = LabelRequest { size: (width, height), ..LabelRequest::default() };
             let off = width / 2.0 + if message.received().is_some() { 7.0 } else { 12.0 };
             let is_clear = |at: &Point| self.field.covered(Rect::around(*at, wish.size), &wish) < FLAW;
             places.extend([-off, off].map(|x| middle.moved(x, 0.0)).into_iter().filter(is_clear));
@@ -298,7 +298,7 @@ impl<'a> Layout<'a> {
             places.extend(off_arrow.into_iter().filter(|at| sends.iter().all(|x| (x - at.x).abs() >= DOT)));
             // If the chip would otherwise hide its arrow, avoid only the send events on the adjacent lanes.
             let own = [Hit::Event(message.sent)];
-            if self.field.best(&Wish { arrows: &own, ..wish }, &places).is_none_or(|(_, cost)| cost >= FLAW) {
+            if self.field.best(&LabelRequest { arrows: &own, ..wish }, &places).is_none_or(|(_, cost)| cost >= FLAW) {
                 let dots = Vec::from_iter(self.exchange.messages.iter().map(|other| self.dot(other.sent)));
                 let is_near = |dot: &Point, at: &Point| {
                     *dot != from && (dot.x - at.x).abs() < DOT && (dot.y - at.y).abs() < self.lanes.gap
@@ -353,11 +353,11 @@ impl<'a> Layout<'a> {
     /// Reserves and returns the best free candidate position for a label. `arrows` identifies the label's own
     /// messages by their send events.
     fn take(&mut self, size: (f64, f64), places: &[Point], arrows: &[Hit]) -> Option<Point> {
-        let wish = Wish { size, arrows, ..Wish::default() };
+        let wish = LabelRequest { size, arrows, ..LabelRequest::default() };
         let (at, _) = self
             .field
             .best(&wish, places)
-            .or_else(|| self.field.best(&Wish { arrows: &[], ..wish }, places))?;
+            .or_else(|| self.field.best(&LabelRequest { arrows: &[], ..wish }, places))?;
         self.field.fill(Rect::around(at, size));
         Some(at)
     }

@@ -14,7 +14,7 @@ use lightcone_words::say;
 use self::lanes::{Crossing, Cut};
 use self::sum::Amounts;
 use super::pen::Pen;
-use super::{Input, Instrument, Twin};
+use super::{Input, Instrument, TextTable};
 
 /// Maximum number of lanes that the instrument can draw.
 const MAX_LANES: usize = 8;
@@ -69,7 +69,7 @@ fn verdict(cut: &Cut) -> &'static str {
 
 /// Builds the text alternative, with a row for each node, for each message that crosses the cut, and for the
 /// sum.
-fn twin(input: &Input<'_>, cut: &Cut, amounts: Option<&Amounts>) -> Twin {
+fn twin(input: &Input<'_>, cut: &Cut, amounts: Option<&Amounts>) -> TextTable {
     let name = |lane: usize| input.trace().shown_name(cut.lanes[lane].node).to_owned();
     let of_lane = |lane| {
         vec![name(lane), paint::position(cut, lane), amounts.map(|it| it.at(lane)).unwrap_or_default()]
@@ -86,5 +86,5 @@ fn twin(input: &Input<'_>, cut: &Cut, amounts: Option<&Amounts>) -> Twin {
     }
     rows.extend(amounts.map(|it| vec![say!("snapshot.sum").to_owned(), verdict(cut).to_owned(), it.total()]));
     let head = [say!("snapshot.what"), say!("snapshot.state"), say!("snapshot.content")];
-    Twin { head: head.map(str::to_owned).to_vec(), rows }
+    TextTable { head: head.map(str::to_owned).to_vec(), rows }
 }

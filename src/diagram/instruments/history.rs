@@ -17,7 +17,7 @@ use lightcone_words::say;
 
 use self::excerpt::{Bar, Excerpt};
 use self::points::Replay;
-use super::{Input, Instrument, Twin};
+use super::{Input, Instrument, TextTable};
 
 /// The fraction of the stage's height given to the strip of lanes below the instrument.
 const STRIP: f64 = 0.24;
@@ -55,7 +55,7 @@ fn description(input: &Input<'_>, excerpt: &Excerpt<'_>, replay: &Replay) -> Str
 }
 
 /// Builds the text alternative, which lists the operations in the order of their linearization points.
-fn twin(trace: &Trace, excerpt: &Excerpt<'_>, replay: &Replay) -> Twin {
+fn twin(trace: &Trace, excerpt: &Excerpt<'_>, replay: &Replay) -> TextTable {
     let head = [
         say!("register.client"),
         say!("register.operation"),
@@ -72,7 +72,7 @@ fn twin(trace: &Trace, excerpt: &Excerpt<'_>, replay: &Replay) -> Twin {
         let name = History::client_name(trace, bar.client);
         vec![name, label(excerpt, bar, true), shown(replay.found[nth].as_deref()), result.to_owned()]
     };
-    Twin { head: head.map(str::to_owned).to_vec(), rows: replay.order.iter().map(row).collect() }
+    TextTable { head: head.map(str::to_owned).to_vec(), rows: replay.order.iter().map(row).collect() }
 }
 
 /// Formats a register's value. `None` means an unknown value left by operations outside the displayed

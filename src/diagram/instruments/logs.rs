@@ -13,7 +13,7 @@ use lightcone_words::say;
 use self::grid::Grid;
 use self::state::{Cluster, Server};
 use super::pen::Pen;
-use super::{Action, Input, Instrument, Target, Twin};
+use super::{Action, Input, Instrument, Target, TextTable};
 use crate::stage::widgets;
 
 const OPTIONS: [&str; 10] =
@@ -73,7 +73,7 @@ fn log(server: &Server<'_>, first: usize) -> String {
     widgets::says(&Widget::Queue(entries.map(item).collect()))
 }
 
-fn twin(cluster: &Cluster<'_>, input: &Input<'_>) -> Twin {
+fn twin(cluster: &Cluster<'_>, input: &Input<'_>) -> TextTable {
     let head = [
         say!("logs.server"),
         say!("logs.state"),
@@ -96,7 +96,7 @@ fn twin(cluster: &Cluster<'_>, input: &Input<'_>) -> Twin {
         ]
     };
     let mut twin =
-        Twin { head: head.map(str::to_owned).into(), rows: cluster.servers.iter().map(row).collect() };
+        TextTable { head: head.map(str::to_owned).into(), rows: cluster.servers.iter().map(row).collect() };
     if cluster.servers.iter().all(|server| !server.has_terms) {
         // For a plain list, remove the empty Raft-specific columns.
         for column in (0..head.len()).rev() {

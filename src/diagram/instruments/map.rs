@@ -8,11 +8,11 @@ use lightcone_engine::sim::orbit::{self, Constellation};
 use lightcone_engine::sim::{Icon, Outcome, Place, SpanKind, Topology};
 use lightcone_words::say;
 
-use self::record::Record;
+use self::record::RequestHistory;
 use super::pen::Pen;
-use super::{Input, Instrument, Rect, Twin};
+use super::{Input, Instrument, Rect, TextTable};
 use crate::network::coasts;
-use crate::place::Field;
+use crate::place::LabelPlacer;
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::stage::icons;
 use crate::theme::{Colour, Tone};
@@ -31,7 +31,7 @@ struct Map<'a> {
     input: &'a Input<'a>,
     topology: &'a Topology,
     pen: Pen,
-    field: Field,
+    field: LabelPlacer,
     area: Rect,
     /// The longitude at the centre of the map, in degrees.
     middle: f64,
@@ -50,7 +50,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         None => Ok(0.0),
     };
     let topology = input.source.topology.ok_or_else(|| say!("map.no-places").to_owned())?;
-    let (record, view) = (Record::read(input)?, input.view);
+    let (record, view) = (RequestHistory::read(input)?, input.view);
     let below = if record.is_some() { record::HEIGHT } else { 0.0 };
     let height = (view.height - below).min(view.width / SHAPE.0).max(1.0);
     let width = view.width.min(height * SHAPE.1);
@@ -59,7 +59,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         input,
         topology,
         pen: Pen::new(view),
-        field: Field::new(view.width, area.bottom()),
+        field: LabelPlacer::new(view.width, area.bottom()),
         area,
         middle: degrees("middle")?.rem_euclid(360.0),
         radius: (width / 36.0).clamp(15.0, 28.0),
@@ -104,7 +104,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     let head = vec![say!("votes.node").to_owned(), say!("logs.state").to_owned()];
     Ok(Instrument {
         drawing: map.pen.finish(say!("instrument.map"), say!("map.description", nodes = names.join(", "))),
-        twin: Twin { head, rows: map.rows },
+        twin: TextTable { head, rows: map.rows },
         ..Instrument::default()
     })
 }
@@ -198,7 +198,7 @@ impl Map<'_> {
     }
 
     /// Draws the route of the last answered request. The line is dashed while requests are going unanswered.
-    fn route(&mut self, record: &Record) {
+    fn route(&mut self, record: &RequestHistory) {
         let Some(message) = record.routed() else { return };
         let fate = self.input.trace().fate(message);
         let mut hops: Vec<(Point, Point)> = fate.iter().filter_map(|entry| self.ends(entry.link?)).collect();
@@ -234,7 +234,7 @@ impl Map<'_> {
     }
 
     /// Draws a cross and a count on each link that has lost requests or replies.
-    fn losses(&mut self, record: &Record) {
+    fn losses(&mut self, record: &RequestHistory) {
         let trace = self.input.trace();
         let mut links: Vec<(LinkId, usize)> = Vec::new();
         let lost = trace.fates().filter(|entry| entry.outcome == Outcome::Lost && entry.fault != "crash");
@@ -326,7 +326,7 @@ impl Map<'_> {
     }
 
     /// Draws the requests and replies that are in flight.
-    fn packets(&mut self, record: &Record) {
+    fn packets(&mut self, record: &RequestHistory) {
         let (input, trace) = (self.input, self.input.trace());
         for packet in input.source.in_flight.iter().filter(|packet| record.has(trace, packet.message)) {
             let Some((from, to)) = packet.link.and_then(|link| self.ends(link)) else { continue };

@@ -5,7 +5,7 @@ use lightcone_engine::sim::Icon;
 use crate::draw::{burst, head, leader};
 use crate::hit::Hit;
 use crate::picture::Leader;
-use crate::place::Field;
+use crate::place::LabelPlacer;
 use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::{chip, icons};
 use crate::theme::{Colour, Tone};
@@ -71,8 +71,8 @@ impl Pen {
     }
 
     /// Returns an obstacle map of everything drawn so far, for placing labels.
-    pub(super) fn field(&self) -> Field {
-        Field::of(&self.drawing)
+    pub(super) fn field(&self) -> LabelPlacer {
+        LabelPlacer::of(&self.drawing)
     }
 
     /// Draws a leader line from the edge of a label's box to the point `foot`.

@@ -18,7 +18,7 @@ use lightcone_words::say;
 use self::read::{Roles, Tenure};
 use self::rows::Rows;
 use super::pen::Pen;
-use super::{Input, Instrument, Twin, timeline};
+use super::{Input, Instrument, TextTable, timeline};
 use crate::words::rough;
 
 /// Granularity of times set by dragging, in nanoseconds.
@@ -69,7 +69,7 @@ fn description(input: &Input<'_>, roles: &Roles<'_>) -> String {
     }
 }
 
-fn twin(input: &Input<'_>, roles: &Roles<'_>) -> Twin {
+fn twin(input: &Input<'_>, roles: &Roles<'_>) -> TextTable {
     let row = |name: &str, from: TrueTime, to: TrueTime| {
         vec![
             name.to_owned(),
@@ -91,7 +91,7 @@ fn twin(input: &Input<'_>, roles: &Roles<'_>) -> Twin {
         )
     });
     let head = [say!("roles.who"), say!("roles.from"), say!("roles.to"), say!("roles.length")];
-    Twin {
+    TextTable {
         head: head.map(str::to_owned).into(),
         rows: roles.tenures.iter().map(tenure).chain(overlaps).chain(held).chain(outages).collect(),
     }

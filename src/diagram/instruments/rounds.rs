@@ -6,7 +6,7 @@ use lightcone_engine::sim::{Act, Engine, EventKind, Item, MessageRef};
 use lightcone_words::{say, translate};
 
 use super::pen::Pen;
-use super::{Action, Effect, Input, Instrument, Rect, Target, Twin};
+use super::{Action, Effect, Input, Instrument, Rect, Target, TextTable};
 use crate::network::large::snail;
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::{Colour, Tone};
@@ -17,7 +17,7 @@ const MARGIN: Duration = Duration::millis(1);
 const MAX_COLUMNS: (u32, u32) = (5, 13);
 
 /// One message of a broadcast. Its sequence number on its link determines its column.
-struct Told {
+struct RoundMessage {
     name: MessageRef,
     item: Item,
     /// The number in the message's label, if any.
@@ -28,7 +28,7 @@ struct Told {
     is_held: bool,
 }
 
-impl Told {
+impl RoundMessage {
     fn read(input: &Input<'_>, engine: &Engine, message: MessageId) -> Option<Self> {
         let trace = input.trace();
         let (sent, name) = (trace.sent(message)?, trace.message_ref(message, 0));
@@ -112,10 +112,10 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         count.zip(input.engine).filter(|_| !phases.is_empty()).ok_or(say!("rounds.usage"))?;
     let (grid, trace, mut pen) = (Grid::new(input, count), input.trace(), Pen::new(input.view));
     let messages = trace.message_ids().filter(|message| grid.columns.contains(&trace.nth(*message)));
-    let mut all: Vec<Told> = messages.filter_map(|message| Told::read(input, engine, message)).collect();
+    let mut all: Vec<RoundMessage> = messages.filter_map(|message| RoundMessage::read(input, engine, message)).collect();
     all.retain(|told| grid.nodes.contains(&told.name.from) && grid.nodes.contains(&told.name.to));
     all.order_by_key(|told| told.due);
-    let mut twin = Twin { head: vec![say!("votes.node").to_owned()], rows: Vec::new() };
+    let mut twin = TextTable { head: vec![say!("votes.node").to_owned()], rows: Vec::new() };
     let mut targets = Vec::new();
     for &node in &grid.nodes {
         let (name, at) = (trace.shown_name(node), grid.at(node, grid.columns.start));
@@ -124,7 +124,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         twin.rows.push(vec![name.to_owned()]);
     }
     // If the lesson step annotates some tokens, draw only the arrows into those.
-    let is_noted = |told: &Told| told.note(input).is_some();
+    let is_noted = |told: &RoundMessage| told.note(input).is_some();
     let has_notes = all.iter().any(is_noted);
     let has_decided =
         |node| trace.events().any(|it| (trace.node(it), trace.kind(it)) == (node, EventKind::Decide));
@@ -182,19 +182,19 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     Ok(Instrument { drawing, targets, twin, ..Instrument::default() })
 }
 
-fn told_by(all: &[Told], node: NodeId, column: u32) -> Option<&Told> {
+fn told_by(all: &[RoundMessage], node: NodeId, column: u32) -> Option<&RoundMessage> {
     all.iter().find(|told| (told.name.from, told.name.nth) == (node, column))
 }
 
 /// Returns the messages sent to `node` in the exchange before `column`, excluding lost ones.
-fn heard_by(all: &[Told], node: NodeId, column: u32) -> Vec<&Told> {
+fn heard_by(all: &[RoundMessage], node: NodeId, column: u32) -> Vec<&RoundMessage> {
     all.iter()
         .filter(|told| (told.name.to, told.name.nth + 1) == (node, column) && told.due.is_some())
         .collect()
 }
 
 /// Returns the action that makes the second message in `heard` arrive first, by adding or removing a delay.
-fn swap(heard: &[&Told]) -> Option<Action> {
+fn swap(heard: &[&RoundMessage]) -> Option<Action> {
     let [first, second, ..] = heard else { return None };
     Some(match heard.iter().find(|told| told.is_held) {
         Some(held) => Action::Set(Effect::Delay(held.name), 0),
@@ -207,10 +207,10 @@ fn swap(heard: &[&Told]) -> Option<Action> {
 
 /// Draws the arrows into a node's next value, up to their current progress. The lines from its own previous
 /// value and from the first message to arrive are bold.
-fn arrows(pen: &mut Pen, grid: &Grid, input: &Input<'_>, heard: &[&Told], own: Option<&Told>) {
+fn arrows(pen: &mut Pen, grid: &Grid, input: &Input<'_>, heard: &[&RoundMessage], own: Option<&RoundMessage>) {
     let (Some(first), width) = (heard.first(), (0.11 * grid.radius).max(2.5)) else { return };
     let to = grid.at(first.name.to, first.name.nth + 1);
-    let way = |sender: NodeId, told: &Told| {
+    let way = |sender: NodeId, told: &RoundMessage| {
         let from = grid.at(sender, told.name.nth);
         let whole = told.due.map_or(1, |due| due.since(told.sent).0.max(1));
         let share = (input.now().since(told.sent).0 as f64 / whole as f64).min(1.0);
@@ -242,7 +242,7 @@ fn arrows(pen: &mut Pen, grid: &Grid, input: &Input<'_>, heard: &[&Told], own: O
 
 /// Draws the value that a node broadcasts, as a disc if it opens a round and otherwise as a square. Returns
 /// its text description.
-fn token(pen: &mut Pen, grid: &Grid, input: &Input<'_>, told: &Told, opens_round: bool) -> String {
+fn token(pen: &mut Pen, grid: &Grid, input: &Input<'_>, told: &RoundMessage, opens_round: bool) -> String {
     let (trace, node, radius) = (input.trace(), told.name.from, grid.radius);
     let (at, ink) = (grid.at(node, told.name.nth), Tone::Stage(Colour::OnFill));
     let (area, style) = (Rect::around(at, (2.0 * radius, 2.0 * radius)), Style::fill(told.tone().filling()));

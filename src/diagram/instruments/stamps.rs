@@ -7,7 +7,7 @@ use lightcone_engine::sim::EventKind;
 use lightcone_words::say;
 
 use super::pen::Pen;
-use super::{Input, Instrument, Rect, Twin};
+use super::{Input, Instrument, Rect, TextTable};
 use crate::lettered::lane_tone;
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::{Colour, Tone};
@@ -154,7 +154,7 @@ impl Table<'_> {
         let at = |column: f64, row: f64| corner.moved(column * pitch, row * pitch);
         let digits = if pitch > 80.0 { Font::Giant } else { Font::bold(0.6 * pitch) };
         let (mut pen, mut twin) =
-            (Pen::new(view), Twin { head: vec![say!("stacked.stamp").to_owned()], rows: Vec::new() });
+            (Pen::new(view), TextTable { head: vec![say!("stacked.stamp").to_owned()], rows: Vec::new() });
         for (column, &node) in self.columns.iter().enumerate() {
             let name = self.input.trace().shown_name(node);
             let (middle, font) =

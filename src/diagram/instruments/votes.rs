@@ -11,7 +11,7 @@ use lightcone_words::say;
 
 use self::read::{Column, Poll, Voter};
 use super::pen::Pen;
-use super::{Input, Instrument, Twin};
+use super::{Input, Instrument, TextTable};
 
 const OPTIONS: [&str; 7] = ["quorum", "result", "single", "any", "note", "brief", "titles"];
 
@@ -29,7 +29,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     })
 }
 
-fn twin(poll: &Poll<'_>, input: &Input<'_>) -> Twin {
+fn twin(poll: &Poll<'_>, input: &Input<'_>) -> TextTable {
     let row = |voter: &Voter<'_>| {
         let cell = |column: &Column| {
             let own = column.to(voter.card.node);
@@ -47,5 +47,5 @@ fn twin(poll: &Poll<'_>, input: &Input<'_>) -> Twin {
     });
     let head =
         [say!("votes.node").to_owned()].into_iter().chain(titles).chain(poll.result.map(str::to_owned));
-    Twin { head: head.collect(), rows: poll.voters.iter().map(row).collect() }
+    TextTable { head: head.collect(), rows: poll.voters.iter().map(row).collect() }
 }

@@ -14,7 +14,7 @@ use self::chart::Chart;
 use self::read::{Settings, State, Wait, Waits};
 use super::pen::Pen;
 use super::timeline::{self, Timeline};
-use super::{Input, Instrument, Twin};
+use super::{Input, Instrument, TextTable};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::Tone;
 use crate::words::rough;
@@ -115,7 +115,7 @@ fn description(input: &Input<'_>, waits: &Waits) -> String {
     says
 }
 
-fn twin(input: &Input<'_>, waits: &Waits) -> Twin {
+fn twin(input: &Input<'_>, waits: &Waits) -> TextTable {
     let trace = input.trace();
     let row = |wait: &Wait| {
         let outcome = match wait.state {
@@ -139,5 +139,5 @@ fn twin(input: &Input<'_>, waits: &Waits) -> Twin {
         say!("waits.timeout"),
         say!("waits.outcome"),
     ];
-    Twin { head: head.map(str::to_owned).into(), rows: waits.all.iter().map(row).collect() }
+    TextTable { head: head.map(str::to_owned).into(), rows: waits.all.iter().map(row).collect() }
 }

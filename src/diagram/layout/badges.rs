@@ -1,7 +1,7 @@
 //! Positions the badges that show what tapping a message does. A badge goes on the message's chip, or else on
 //! its arrow.
 
-use super::{Need, Sheet, Text, Tie};
+use super::{LabelPriority, PictureBuilder, Text, LabelAttachment};
 use crate::hit::Hit;
 use crate::overlays::letters::along;
 use crate::picture::{Arrow, ArrowKind};
@@ -9,7 +9,7 @@ use crate::place::BADGE;
 use crate::shape::{Font, Point};
 use crate::theme::Tone;
 
-impl Sheet<'_> {
+impl PictureBuilder<'_> {
     /// Returns the symbol of an arrow's tap badge, if it has one.
     pub(crate) fn sign_of(&self, arrow: &Arrow) -> Option<&'static str> {
         let is_lost_copy = arrow.copy > 0 && arrow.kind == ArrowKind::Lost;
@@ -29,7 +29,7 @@ impl Sheet<'_> {
             let has_none = |_: &&str| self.details.badges.iter().all(|badge| badge.0 != owner);
             let Some(sign) = self.sign_of(arrow).filter(has_none) else { continue };
             let (size, feet) = ((BADGE, BADGE), self.feet_on(place));
-            let tie = Tie { owner: Some(owner), arrows: &[owner], feet: &feet, need: Need::Named };
+            let tie = LabelAttachment { owner: Some(owner), arrows: &[owner], feet: &feet, need: LabelPriority::Named };
             let seat = self.seat(Text(sign, Font::Small, Tone::Ink), size, &along(self, place, size), tie);
             // A strip without a ruler has no free label positions, so fall back to the arrow itself.
             self.set_badge(owner, sign, seat.unwrap_or(self.frame.turned(feet[0])));

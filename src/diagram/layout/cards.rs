@@ -1,7 +1,7 @@
 //! Positions the node cards just after the current time, and a flame icon at each event that increased a
 //! card's flame count.
 
-use super::Sheet;
+use super::PictureBuilder;
 use super::measure::{BEFORE_CARDS, question_room};
 use crate::shape::{Point, Rect};
 use crate::stage::PlacedCard;
@@ -11,7 +11,7 @@ use crate::view::{Axis, ViewAs};
 /// Distance between a flame icon and its event marker, in pixels.
 pub(crate) const FLAME: f64 = 27.0;
 
-impl Sheet<'_> {
+impl PictureBuilder<'_> {
     /// Returns the x coordinate of the current time, if it is the same for all visible lanes.
     pub(crate) fn present(&self) -> Option<f64> {
         let trace = self.source.trace;

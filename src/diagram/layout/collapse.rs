@@ -7,13 +7,13 @@ use lightcone_engine::base::EventId;
 use lightcone_engine::sim::EventKind;
 use lightcone_words::say;
 
-use super::Sheet;
+use super::PictureBuilder;
 use super::events::Stretch;
 
 /// Distance by which a block extends past its first and last events, in pixels.
 const BESIDE: f64 = 5.0;
 
-impl Sheet<'_> {
+impl PictureBuilder<'_> {
     /// Collapses sequences of local events in a range of a lane into blocks, if the view asks for it. Returns
     /// the indices of the events that remain to be drawn individually.
     pub(super) fn lay_collapsed(&mut self, stretch: &Stretch) -> Vec<usize> {

@@ -3,10 +3,10 @@
 use lightcone_analysis::Relation;
 use lightcone_engine::base::{EventId, MessageId};
 
-use super::Sheet;
+use super::PictureBuilder;
 use crate::view::Selection;
 
-impl Sheet<'_> {
+impl PictureBuilder<'_> {
     /// Returns whether the picture uses the sparse style, in which labels are never truncated and markers
     /// show no counts.
     pub(crate) fn is_sparse(&self) -> bool {

@@ -7,7 +7,7 @@
 use lightcone_engine::base::{Duration, EventId, NodeId, Sort};
 use lightcone_words::say;
 
-use super::{MAX_BLOCKS, MAX_CLUSTERS, MAX_EVENTS, Row, Sheet, reach};
+use super::{MAX_BLOCKS, MAX_CLUSTERS, MAX_EVENTS, Row, PictureBuilder, reach};
 use crate::picture::{Block, BlockForm};
 use crate::shape::Point;
 use crate::theme::Tone;
@@ -22,7 +22,7 @@ pub(super) struct Stretch {
     pub(super) last: usize,
 }
 
-impl Sheet<'_> {
+impl PictureBuilder<'_> {
     /// Lays out the events.
     pub(super) fn lay_events(&mut self) {
         let (trace, index, window) = (self.source.trace, self.source.index, self.frame.window);

@@ -3,7 +3,7 @@
 
 use lightcone_engine::base::{NodeId, Sort};
 
-use super::Sheet;
+use super::PictureBuilder;
 use crate::shape::Point;
 use crate::stage::faces;
 
@@ -12,7 +12,7 @@ use crate::stage::faces;
 const MASK: f64 = 22.0;
 const FROM_SEND: f64 = 46.0;
 
-impl Sheet<'_> {
+impl PictureBuilder<'_> {
     /// Marks the traitors' lanes and messages. Does nothing in a node's point of view, because a node cannot
     /// know who is a traitor.
     pub(super) fn lay_faces(&mut self) {

@@ -2,10 +2,10 @@
 //!
 //! In a lesson, a label must not mislead: if it has no clear position, it gets a leader line or is omitted.
 
-use super::{MAX_TEXTS, Row, Seat, Sheet};
+use super::{MAX_TEXTS, Row, LabelPosition, PictureBuilder};
 use crate::hit::Hit;
 use crate::picture::{Label, Leader};
-use crate::place::{DOUBT, FLAW, Obstacle, Wish};
+use crate::place::{DOUBT, FLAW, Obstacle, LabelRequest};
 use crate::shape::{Anchor, Font, Point, Rect};
 use crate::theme::Tone;
 
@@ -31,7 +31,7 @@ impl Text<'_> {
 
 /// How a label in a lesson is handled if it has no clear position.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) enum Need {
+pub(crate) enum LabelPriority {
     /// The label is optional: it gets a short leader line or is omitted.
     #[default]
     Wanted,
@@ -43,7 +43,7 @@ pub(crate) enum Need {
 
 /// The diagram elements to which a label is attached.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct Tie<'t> {
+pub(crate) struct LabelAttachment<'t> {
     /// The message or event that the label describes. A label with an owner keeps its position while the run
     /// plays.
     pub owner: Option<Hit>,
@@ -51,10 +51,10 @@ pub(crate) struct Tie<'t> {
     pub arrows: &'t [Hit],
     /// The points at which a leader line may end. If empty, the label gets no leader line.
     pub feet: &'t [Point],
-    pub need: Need,
+    pub need: LabelPriority,
 }
 
-impl Sheet<'_> {
+impl PictureBuilder<'_> {
     /// Adds a label centred on the best of the candidate points, shifted to stay inside the picture and clear
     /// of the cards. The points are in horizontal layout coordinates.
     pub(crate) fn put(
@@ -62,11 +62,11 @@ impl Sheet<'_> {
         text: Text<'_>,
         middles: impl IntoIterator<Item = Point>,
     ) -> Option<&mut Label> {
-        self.put_tied(text, &Vec::from_iter(middles), Tie::default())
+        self.put_tied(text, &Vec::from_iter(middles), LabelAttachment::default())
     }
 
     /// Adds a label like [`Self::put`], attached to the message, event or points described by `tie`.
-    pub(crate) fn put_tied(&mut self, text: Text<'_>, middles: &[Point], tie: Tie<'_>) -> Option<&mut Label> {
+    pub(crate) fn put_tied(&mut self, text: Text<'_>, middles: &[Point], tie: LabelAttachment<'_>) -> Option<&mut Label> {
         let middle = self.seat(text, text.1.extent(text.0), middles, tie)?;
         if let Some(&arrow) = tie.arrows.first() {
             self.details.owners.insert(self.picture.labels.len(), arrow);
@@ -81,12 +81,12 @@ impl Sheet<'_> {
         text: Text<'_>,
         size: (f64, f64),
         middles: &[Point],
-        tie: Tie<'_>,
+        tie: LabelAttachment<'_>,
     ) -> Option<Point> {
         let frame = self.frame;
         let origin = frame
             .turned(*middles.first().or(tie.feet.first()).filter(|_| self.picture.labels.len() < MAX_TEXTS)?);
-        let wish = Wish { size, owner: tie.owner, arrows: tie.arrows, is_passing: tie.need == Need::Passing };
+        let wish = LabelRequest { size, owner: tie.owner, arrows: tie.arrows, is_passing: tie.need == LabelPriority::Passing };
         let (middle, foot, cost) =
             self.kept(text.0, &wish, origin).or_else(|| self.chosen_place(&wish, middles, tie))?;
         let area = Rect::around(middle, size);
@@ -101,14 +101,14 @@ impl Sheet<'_> {
             self.picture.leaders.push(Leader { from, to, tone: text.2 });
         }
         if let Some(owner) = tie.owner.filter(|_| !wish.is_passing && self.minds_arrows()) {
-            self.details.seats.push(Seat { owner, text: text.0.to_owned(), area, origin, foot });
+            self.details.seats.push(LabelPosition { owner, text: text.0.to_owned(), area, origin, foot });
         }
         Some(middle)
     }
 
     /// Returns a label's position from the previous picture, with its leader's end point and its cost, if
     /// that position is still usable.
-    fn kept(&self, text: &str, wish: &Wish<'_>, origin: Point) -> Option<(Point, Option<Point>, f64)> {
+    fn kept(&self, text: &str, wish: &LabelRequest<'_>, origin: Point) -> Option<(Point, Option<Point>, f64)> {
         let seat = self.held.iter().find(|seat| Some(seat.owner) == wish.owner && seat.text == text)?;
         let moved = |at: Point| at.moved(origin.x - seat.origin.x, origin.y - seat.origin.y);
         let (area, foot) = (Rect::around(moved(seat.area.middle()), wish.size), seat.foot.map(moved));
@@ -133,9 +133,9 @@ impl Sheet<'_> {
     /// one, and its cost.
     fn chosen_place(
         &self,
-        wish: &Wish<'_>,
+        wish: &LabelRequest<'_>,
         middles: &[Point],
-        tie: Tie<'_>,
+        tie: LabelAttachment<'_>,
     ) -> Option<(Point, Option<Point>, f64)> {
         let mut places = Vec::from_iter(middles.iter().flat_map(|&middle| self.inside(middle, wish.size)));
         places.dedup();
@@ -154,18 +154,18 @@ impl Sheet<'_> {
             wish,
             &feet,
             &boxes,
-            if tie.need == Need::Named || is_rescued { cost } else { MAX_LEADER },
+            if tie.need == LabelPriority::Named || is_rescued { cost } else { MAX_LEADER },
         );
         led.map(|(middle, foot, cost)| (middle, Some(foot), cost))
-            .or(near.filter(|_| cost < FLAW || tie.need == Need::Named))
+            .or(near.filter(|_| cost < FLAW || tie.need == LabelPriority::Named))
     }
 
     /// Adds a multi-line label like [`Self::put_tied`], but never omits it. If no position is free, the label
     /// goes at `otherwise`, or as close as possible without covering another label.
-    pub(crate) fn insist(&mut self, lines: &[Text<'_>], middles: &[Point], tie: Tie<'_>, otherwise: Point) {
+    pub(crate) fn insist(&mut self, lines: &[Text<'_>], middles: &[Point], tie: LabelAttachment<'_>, otherwise: Point) {
         let Some(&first) = lines.first() else { return };
         let size = Text::size_of(lines);
-        let middle = self.seat(first, size, middles, Tie { need: Need::Named, ..tie }).unwrap_or_else(|| {
+        let middle = self.seat(first, size, middles, LabelAttachment { need: LabelPriority::Named, ..tie }).unwrap_or_else(|| {
             let step = self.frame.turned(Point::new(size.0, size.1)).x / 2.0;
             let place = |by: f64| self.inside(otherwise.moved(by * step, 0.0), size)[1];
             let places = [0.0, 1.0, -1.0, 2.0, -2.0, 3.0, -3.0, 4.0, 5.0].map(place);
@@ -202,7 +202,7 @@ impl Sheet<'_> {
     /// Adds a label for the element at `foot`, like [`Self::put`]. If the label does not fit, it is counted
     /// as omitted, because the reader may look for it.
     pub(crate) fn say(&mut self, text: Text<'_>, middles: impl IntoIterator<Item = Point>, foot: Point) {
-        if self.put_tied(text, &Vec::from_iter(middles), Tie { feet: &[foot], ..Tie::default() }).is_none() {
+        if self.put_tied(text, &Vec::from_iter(middles), LabelAttachment { feet: &[foot], ..LabelAttachment::default() }).is_none() {
             self.picture.counts.unsaid += 1;
         }
     }

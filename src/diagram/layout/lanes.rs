@@ -6,7 +6,7 @@ use lightcone_engine::base::{Duration, EventId, NodeId, Sort};
 use lightcone_words::say;
 
 use super::measure::CLOSE;
-use super::{Row, Sheet, Sightline, Text};
+use super::{Row, PictureBuilder, KnownEvents, Text};
 use crate::fold::Folds;
 use crate::overlays::spans::wires;
 use crate::picture::{Band, BandKind, Counts, FoldMark, Lane};
@@ -20,7 +20,7 @@ use crate::{look, scale, words};
 const LETTERS: usize = 14;
 
 /// Finds the axis ranges in which no visible event occurs, so that they can be collapsed.
-pub(super) fn folds(source: &Source<'_>, y: &[Option<f64>], sight: &Sightline) -> Folds {
+pub(super) fn folds(source: &Source<'_>, y: &[Option<f64>], sight: &KnownEvents) -> Folds {
     let (trace, index) = (source.trace, source.index);
     let shown: Vec<NodeId> = NodeId::first(trace.nodes()).filter(|node| y[node.index()].is_some()).collect();
     Folds::of(index.extent(trace), |piece| {
@@ -65,7 +65,7 @@ pub(super) fn short(name: &str, others: &[String]) -> String {
     format!("{start}…{}…", own.join("…").chars().take(2 * LETTERS).collect::<String>())
 }
 
-impl Sheet<'_> {
+impl PictureBuilder<'_> {
     /// Lays out the lanes and the axis.
     pub(super) fn lay_lanes(&mut self) {
         let frame = self.frame;

@@ -6,7 +6,7 @@ use lightcone_engine::base::{EventId, NodeId, Sort};
 use lightcone_engine::sim::EventKind;
 use lightcone_words::say;
 
-use super::{Row, Sheet, reach};
+use super::{Row, PictureBuilder, reach};
 use crate::look::{is_left_out, is_of_conversation};
 use crate::picture::{Block, BlockForm, Dot, Mark};
 use crate::shape::{Font, Point};
@@ -27,7 +27,7 @@ const CLEAR: f64 = 11.0;
 
 /// A positioned marker with the events that it represents, used to place their labels.
 #[derive(Clone, Debug)]
-pub(crate) struct Spot {
+pub(crate) struct PlacedMark {
     pub row: Row,
     pub at: Point,
     pub events: Vec<EventId>,
@@ -36,7 +36,7 @@ pub(crate) struct Spot {
 }
 
 /// A group of events that share one marker.
-struct Unit {
+struct MarkGroup {
     events: Vec<EventId>,
     /// The x coordinate of the group's first event; `end` is that of its last.
     x: f64,
@@ -70,7 +70,7 @@ const fn is_rare(kind: EventKind) -> bool {
     !kind.is_noticed() || matches!(kind, EventKind::Restart)
 }
 
-impl Sheet<'_> {
+impl PictureBuilder<'_> {
     /// Lays out the event markers of a lane, each at its exact position on the axis.
     pub(super) fn lay_marks(&mut self, row: Row, events: Vec<EventId>) {
         let events = self.shown_in_order(events);
@@ -100,7 +100,7 @@ impl Sheet<'_> {
                 unit.events.iter().for_each(|&event| self.lay_event(event, at.y, tone));
             }
             let is_large = unit.is_pile || !unit.is_plain;
-            self.spots.push(Spot {
+            self.spots.push(PlacedMark {
                 row,
                 at,
                 events: unit.events,
@@ -139,7 +139,7 @@ impl Sheet<'_> {
     }
 
     /// Creates a marker group for events that are at the same position.
-    fn unit(&self, row: Row, events: &[EventId]) -> Unit {
+    fn unit(&self, row: Row, events: &[EventId]) -> MarkGroup {
         let (trace, chosen) = (self.source.trace, self.chosen(row.node).collect::<Vec<_>>());
         let is_plain = |&event: &EventId| {
             let is_ringed =
@@ -149,14 +149,14 @@ impl Sheet<'_> {
                 && !chosen.contains(&(trace.own_count(event) as usize - 1))
         };
         let x = self.x(events[0]);
-        Unit { events: events.to_vec(), x, end: x, is_plain: events.iter().all(is_plain), is_pile: false }
+        MarkGroup { events: events.to_vec(), x, end: x, is_plain: events.iter().all(is_plain), is_pile: false }
     }
 
     /// Groups simultaneous events under one marker, and returns each group with its offset from the lane.
     /// Outside lessons, markers too close to distinguish are merged and show a count.
-    fn turns(&self, row: Row, events: &[EventId]) -> Vec<(f64, Unit)> {
+    fn turns(&self, row: Row, events: &[EventId]) -> Vec<(f64, MarkGroup)> {
         let scale = self.frame.mark_scale();
-        let mut units: Vec<(f64, Unit)> = Vec::new();
+        let mut units: Vec<(f64, MarkGroup)> = Vec::new();
         let (rare, events): (Vec<EventId>, Vec<EventId>) =
             events.iter().partition(|&&event| is_rare(self.source.trace.kind(event)));
         let mut rest = &events[..];
@@ -165,7 +165,7 @@ impl Sheet<'_> {
             let (instant, after) =
                 rest.split_at(rest.iter().take_while(|&&event| self.x(event) - x < 1.0).count().max(1));
             let unit = self.unit(row, instant);
-            let joins = |last: &Unit| {
+            let joins = |last: &MarkGroup| {
                 let is_near = if last.is_pile { x - last.x < 1.3 * PILE } else { x - last.x < NEAR * scale };
                 last.is_plain && unit.is_plain && is_near && !self.is_sparse()
             };
@@ -197,16 +197,16 @@ impl Sheet<'_> {
     ///
     /// Overlapping markers are stacked away from the other lanes. Events that do not fit share the top
     /// marker, which shows their count.
-    fn stacked(&self, row: Row, events: &[EventId]) -> Vec<(f64, Unit)> {
+    fn stacked(&self, row: Row, events: &[EventId]) -> Vec<(f64, MarkGroup)> {
         let apart = APART * self.frame.mark_scale();
         let levels = ((0.45 * self.frame.gap / apart) as usize + 1).clamp(2, MAX_LEVELS);
-        let width = |unit: &Unit| if unit.is_pile { PILE } else { apart };
+        let width = |unit: &MarkGroup| if unit.is_pile { PILE } else { apart };
         // The last marker group on each level of the stack.
         let mut last: Vec<usize> = Vec::new();
-        let mut placed: Vec<(usize, Unit)> = Vec::new();
+        let mut placed: Vec<(usize, MarkGroup)> = Vec::new();
         for unit in self.singles(row, events, levels) {
-            let is_clear = |other: &Unit| unit.x - other.x >= width(&unit).midpoint(width(other));
-            let takes = |level: usize, other: &Unit| level + 1 >= levels && unit.is_plain && other.is_plain;
+            let is_clear = |other: &MarkGroup| unit.x - other.x >= width(&unit).midpoint(width(other));
+            let takes = |level: usize, other: &MarkGroup| level + 1 >= levels && unit.is_plain && other.is_plain;
             let fits =
                 |&(level, &at): &(usize, &usize)| is_clear(&placed[at].1) || takes(level, &placed[at].1);
             match last.iter().enumerate().find(fits).map(|(level, &at)| (level, at)) {
@@ -224,7 +224,7 @@ impl Sheet<'_> {
                 }
             }
         }
-        let lift = |level: usize, unit: &Unit| {
+        let lift = |level: usize, unit: &MarkGroup| {
             level as f64 * apart + if level > 0 { (width(unit) - apart) / 2.0 } else { 0.0 }
         };
         placed.into_iter().map(|(level, unit)| (row.outward * lift(level, &unit), unit)).collect()
@@ -232,10 +232,10 @@ impl Sheet<'_> {
 
     /// Creates one marker group per event, except that more than `levels` simultaneous events of one kind
     /// share a group.
-    fn singles(&self, row: Row, events: &[EventId], levels: usize) -> Vec<Unit> {
+    fn singles(&self, row: Row, events: &[EventId], levels: usize) -> Vec<MarkGroup> {
         let trace = self.source.trace;
-        let mut units: Vec<Unit> = events.chunks(1).map(|event| self.unit(row, event)).collect();
-        let is_alike = |a: &Unit, b: &Unit| {
+        let mut units: Vec<MarkGroup> = events.chunks(1).map(|event| self.unit(row, event)).collect();
+        let is_alike = |a: &MarkGroup, b: &MarkGroup| {
             (a.x, a.is_plain, trace.kind(a.events[0])) == (b.x, b.is_plain, trace.kind(b.events[0]))
         };
         let mut all = Vec::new();
@@ -245,7 +245,7 @@ impl Sheet<'_> {
             alike.order_by_key(|unit| self.leads_outward(row, unit.events[0]));
             let is_pile = alike[0].is_plain && alike.len() > levels;
             for some in alike.chunks(if is_pile { alike.len() } else { 1 }) {
-                all.push(Unit {
+                all.push(MarkGroup {
                     events: some.iter().map(|unit| unit.events[0]).collect(),
                     is_pile,
                     ..some[0]

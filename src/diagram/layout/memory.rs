@@ -9,7 +9,7 @@ use crate::view::View;
 
 /// The screen position of a label in the previous picture.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Seat {
+pub(crate) struct LabelPosition {
     pub owner: Hit,
     pub text: String,
     pub area: Rect,
@@ -22,7 +22,7 @@ pub(crate) struct Seat {
 /// The label positions of the previous picture, used to keep labels stable between frames.
 #[derive(Default)]
 pub struct LabelMemory {
-    seats: Vec<Seat>,
+    seats: Vec<LabelPosition>,
     was_moving: bool,
     /// The width, height and time of the previous picture, if the run was stopped and the labels kept their
     /// positions.

@@ -8,7 +8,7 @@ use lightcone_engine::base::{EventId, MessageId, Sort};
 use lightcone_engine::sim::{InFlight, MessageState};
 use lightcone_words::say;
 
-use super::{MAX_ARROWS, Sheet};
+use super::{MAX_ARROWS, PictureBuilder};
 use crate::look::is_left_out;
 use crate::picture::{Arrow, ArrowKind};
 use crate::shape::Point;
@@ -44,7 +44,7 @@ pub(crate) struct Course {
     pub(crate) to: Point,
 }
 
-impl Sheet<'_> {
+impl PictureBuilder<'_> {
     /// Lays out the messages.
     pub(super) fn lay_messages(&mut self) {
         let (index, trace) = (self.source.index, self.source.trace);

@@ -1,7 +1,7 @@
 //! Registers obstacles with the label placer: arrows, lanes, and the positions that labels had in the
 //! previous picture.
 
-use super::Sheet;
+use super::PictureBuilder;
 use crate::hit::Hit;
 use crate::picture::ArrowKind;
 use crate::place::{FLAW, Obstacle};
@@ -20,7 +20,7 @@ const HAIRLINE: f64 = 1.0;
 const LANE: f64 = 6.0;
 const FUSE: f64 = 25.0;
 
-impl Sheet<'_> {
+impl PictureBuilder<'_> {
     /// Returns whether there are few enough arrows for labels to avoid them.
     pub(crate) fn minds_arrows(&self) -> bool {
         self.picture.arrows.len() <= if self.is_sparse() { MAX_ARROWS.1 } else { MAX_ARROWS.0 }

@@ -25,13 +25,13 @@ pub(super) const fn tone(relation: Option<Relation>) -> Tone {
 
 /// The causal past and future of the selected event.
 #[derive(Clone, Debug)]
-pub(crate) struct Reach {
+pub(crate) struct SelectionCones {
     event: EventId,
     past: Cone,
     future: Cone,
 }
 
-impl Reach {
+impl SelectionCones {
     pub(super) fn of(source: &Source<'_>, event: EventId) -> Self {
         Self { event, past: source.causality.past(event), future: source.causality.future(event) }
     }
@@ -67,7 +67,7 @@ impl Reach {
 
     /// Counts the events known to the observer that are before, after and concurrent with the selected event,
     /// in that order.
-    pub(super) fn counts(&self, sight: &Sightline) -> (usize, usize, usize) {
+    pub(super) fn counts(&self, sight: &KnownEvents) -> (usize, usize, usize) {
         let count = |cone: &Cone| -> usize {
             let known = cone.lanes().iter().zip(&sight.limits);
             known
@@ -81,12 +81,12 @@ impl Reach {
 
 /// The events that an observer knows about, stored as a prefix length for each lane.
 #[derive(Clone, Debug)]
-pub(crate) struct Sightline {
+pub(crate) struct KnownEvents {
     limits: Vec<usize>,
     is_outside: bool,
 }
 
-impl Sightline {
+impl KnownEvents {
     pub(crate) fn of(source: &Source<'_>, view_as: ViewAs) -> Self {
         let trace = source.trace;
         let lane = |node: NodeId| source.index.lane(trace, node).len();

@@ -1,6 +1,6 @@
 //! Converts between columns and pixel positions along the lanes.
 
-use super::Lettered;
+use super::EventDiagram;
 
 /// A mapping between columns and pixels. Columns have equal width, except where two events on a lane would be
 /// too close.
@@ -15,7 +15,7 @@ pub struct Axis {
 impl Axis {
     /// Creates an axis with column 0 at pixel `start`, on which the events of each lane are at least
     /// `spacing` pixels apart.
-    pub(super) fn new(figure: &Lettered, start: f64, pitch: f64, spacing: f64) -> Self {
+    pub(super) fn new(figure: &EventDiagram, start: f64, pitch: f64, spacing: f64) -> Self {
         let mut knots = vec![[0.0, start]];
         let mut free_from = vec![start; figure.lanes.len()];
         for dots in figure.events.chunk_by(|one, other| one.at == other.at) {

@@ -1,7 +1,7 @@
 //! Draws the causal past and future of the selected event as shaded areas that avoid the concurrent events.
 
 use super::draw::END;
-use super::{Layout, Lettered};
+use super::{Layout, EventDiagram};
 use crate::shape::{Figure, Point};
 use crate::theme::Tone;
 
@@ -10,7 +10,7 @@ const MARGIN: f64 = 14.0;
 /// Distance that a cone's wide end extends beyond its outer lanes, as a fraction of the lane spacing.
 const FLARE: f64 = 0.5;
 
-impl Lettered {
+impl EventDiagram {
     /// Returns whether an event is concurrent with the selected event.
     pub(super) fn is_concurrent(&self, event: usize) -> bool {
         self.cones.as_ref().is_some_and(|cones| {

@@ -5,7 +5,7 @@ use lightcone_words::say;
 
 use super::draw::HEAD;
 use super::labels::Label;
-use super::{Arrow, Axis, CutLine, End, Lettered, Position};
+use super::{Arrow, Axis, CutLine, End, EventDiagram, Position};
 use crate::lanes::Lanes;
 use crate::shape::{Font, Point, Rect};
 use crate::theme::Tone;
@@ -49,7 +49,7 @@ impl Viewport {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Layout {
     /// The content of the diagram.
-    pub figure: Lettered,
+    pub figure: EventDiagram,
     /// Whether time runs down.
     pub is_vertical: bool,
     /// The mapping between columns and pixels.
@@ -79,7 +79,7 @@ pub struct Layout {
     pub(super) drawn: (f64, f64),
 }
 
-impl Lettered {
+impl EventDiagram {
     /// Lays out the diagram for a viewport.
     pub fn lay_out(self, viewport: &Viewport) -> Layout {
         let (is_vertical, (width, height)) = (viewport.is_vertical, viewport.size);

@@ -3,7 +3,7 @@
 use lightcone_words::say;
 
 use super::draw::END;
-use super::{Arrow, CutLine, End, Layout, Lettered, Position};
+use super::{Arrow, CutLine, End, Layout, EventDiagram, Position};
 use crate::shape::{Point, Rect};
 
 /// Maximum pointer distance from an arrow or cut that still counts as a hit, in pixels. `MAX_LANE_MISS` is
@@ -163,7 +163,7 @@ impl Layout {
     }
 }
 
-impl Lettered {
+impl EventDiagram {
     /// Returns an event's name. An unnamed event is identified by its lane and its number on that lane.
     pub fn name(&self, event: usize) -> String {
         let dot = &self.events[event];

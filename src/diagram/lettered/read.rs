@@ -5,7 +5,7 @@ use lightcone_engine::base::{EventId, MessageId, TrueTime};
 use lightcone_engine::sim::{EventKind, Outcome, Trace};
 use lightcone_words::say;
 
-use super::{Arrow, CutLine, Dot, End, Lettered, Position, Span};
+use super::{Arrow, CutLine, Dot, End, EventDiagram, Position, Span};
 use crate::theme::{Colour, Tone};
 
 /// Extent of an arrow to or from outside the system, as `(lanes, columns)`.
@@ -28,7 +28,7 @@ impl CutLine {
     }
 }
 
-impl Lettered {
+impl EventDiagram {
     /// Builds the diagram of a run, without timestamps.
     pub fn of_run(run: &Run) -> Self {
         let dot = |event: &lettered::Event| Dot {
@@ -109,7 +109,7 @@ fn dot(trace: &Trace, event: EventId) -> Dot {
 
 /// Returns one arrow for each delivered copy of a message, or a single arrow with a free end if none was
 /// delivered.
-fn arrows(trace: &Trace, message: MessageId, diagram: &Lettered) -> Vec<Arrow> {
+fn arrows(trace: &Trace, message: MessageId, diagram: &EventDiagram) -> Vec<Arrow> {
     let (send, arrivals) = (trace.sent(message), trace.arrivals(message));
     let Some(first) = send.or(arrivals.first().copied()) else { return Vec::new() };
     let (sender, receiver) = (trace.sender(message).index(), trace.receiver(message).index());

@@ -40,7 +40,7 @@ const SCALES: [Scale; 8] = [
 
 /// The positions and sizes of all nodes.
 #[derive(Default)]
-pub(super) struct Arranged {
+pub(super) struct Arrangement {
     pub points: Vec<Point>,
     /// The size of each node's card, if it has one.
     pub cards: Vec<Option<Size>>,
@@ -60,8 +60,8 @@ pub(super) fn arrange(
     rows: &[Option<usize>],
     is_map: bool,
     place: impl Fn((f64, f64)) -> Vec<Point>,
-) -> Arranged {
-    let mut arranged = Arranged::default();
+) -> Arrangement {
+    let mut arranged = Arrangement::default();
     let leaves_a_map = |scale: &&Scale| !is_map || scale.card.0 <= (0.3 * room.0).max(112.0);
     for scale in SCALES.iter().filter(leaves_a_map) {
         let size = |rows: &Option<usize>| rows.map(|rows| card::size(rows, scale.is_upright, scale.card));
@@ -82,7 +82,7 @@ pub(super) fn arrange(
     arranged
 }
 
-impl Arranged {
+impl Arrangement {
     /// Returns the width and height of a node's card or icon.
     pub(super) fn extent(&self, node: usize) -> (f64, f64) {
         let card = self.cards.get(node).copied().flatten();

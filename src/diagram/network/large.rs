@@ -29,13 +29,13 @@ use lightcone_engine::sim::{Engine, Icon, NodeCard};
 pub use self::glyphs::Glyph;
 pub(crate) use self::glyphs::{coins, inked, snail};
 pub(crate) use self::pipe::Pipe;
-use super::{NetworkState, Sheet, World, WorldView};
+use super::{NetworkState, NetworkBuilder, World, WorldView};
 use crate::shape::{Figure, Font};
 use crate::stage::{CardView, Staging};
 use crate::theme::Tone;
 
 /// Scene-specific additions to the World view, for a scene that is animated in continuous simulator time.
-pub struct Dressing<'a> {
+pub struct Decorations<'a> {
     /// The time to draw, which lies between the engine's last turn and its next.
     pub now: TrueTime,
     /// Extra time added to each message's animation, so that a message with no latency is still visible.
@@ -45,7 +45,7 @@ pub struct Dressing<'a> {
     /// The facial expression of icons that depict people: negative is sad, positive is happy.
     pub mood: i8,
     /// A callback that returns a message's appearance.
-    pub cargo: &'a dyn Fn(MessageId) -> Option<Cargo>,
+    pub cargo: &'a dyn Fn(MessageId) -> Option<MessageStyle>,
     /// The node whose link is the bottleneck while bandwidth is finite.
     pub narrow_at: NodeId,
     /// The node that changes its address.
@@ -64,13 +64,13 @@ pub struct Dressing<'a> {
 
 /// The appearance of a message.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Cargo {
+pub struct MessageStyle {
     /// The message's label.
     pub text: String,
     /// The message's colour.
     pub tone: Tone,
     /// The message's shape.
-    pub packing: Packing,
+    pub packing: MessageShape,
     /// Whether the message uses a different data format from the usual one.
     pub is_foreign: bool,
     /// The badges that show which defences apply to the message.
@@ -81,7 +81,7 @@ pub struct Cargo {
 
 /// The shape in which a message is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Packing {
+pub enum MessageShape {
     /// A filled, rounded label.
     Chip,
     /// An outlined label, used for replies.
@@ -142,7 +142,7 @@ pub(super) struct Layers {
 }
 
 /// Lays out the World view of a run with scene-specific decorations. The nodes show no state rows.
-pub fn dressed(engine: &Engine, view: &WorldView, dressing: &Dressing<'_>) -> World {
+pub fn dressed(engine: &Engine, view: &WorldView, dressing: &Decorations<'_>) -> World {
     let card = |node: NodeId| {
         let mut card = NodeCard::named(node, engine.trace().shown_name(node));
         card.icon = dressing.icons.get(node.index()).copied().unwrap_or(Icon::Attacker);
@@ -156,7 +156,7 @@ pub fn dressed(engine: &Engine, view: &WorldView, dressing: &Dressing<'_>) -> Wo
     super::lay_out(&NetworkState::of(engine).source(engine), view, &staging, Some(dressing))
 }
 
-impl Sheet<'_> {
+impl NetworkBuilder<'_> {
     /// Lays out the pipes, fault symbols, decorations and messages. Nodes and links must already be laid out.
     pub(super) fn lay_large(&mut self) {
         self.lay_pipes();

@@ -10,7 +10,7 @@ use lightcone_engine::sim::{FateUnit, Gauge};
 use lightcone_words::{say, translate};
 
 use super::parts::around;
-use super::{Agency, AgencyMark, GaugeMark, LinkLine, LinkState, Sheet};
+use super::{Agency, AgencyMark, GaugeMark, LinkLine, LinkState, NetworkBuilder};
 use crate::shape::{Anchor, Font, Point};
 use crate::theme::Tone;
 use crate::words;
@@ -24,7 +24,7 @@ const REACH: f64 = 9.0;
 /// Maximum fill level of a gauge.
 const MAX_LEVEL: u8 = 4;
 
-impl Sheet<'_> {
+impl NetworkBuilder<'_> {
     /// Lays out queue gauges and link handovers. They are shown only to an outside observer.
     pub(super) fn lay_gauges(&mut self) {
         if !self.is_outside() {

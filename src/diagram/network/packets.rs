@@ -7,10 +7,10 @@ use lightcone_engine::sim::{EventKind, FateEntry, InFlight, Outcome};
 use lightcone_words::say;
 
 use super::world::Chip;
-use super::{EndMark, PacketMark, Sheet};
+use super::{EndMark, PacketMark, NetworkBuilder};
 use crate::hit::Hit;
 use crate::look::is_left_out;
-use crate::place::Field;
+use crate::place::LabelPlacer;
 use crate::shape::{Anchor, Font, Point, Rect};
 use crate::stage::chip;
 use crate::theme::Tone;
@@ -30,7 +30,7 @@ pub(super) const MAX_LOSSES_TOLD: usize = 3;
 /// Distance between a partition wall and the marks of the messages that it blocked, in pixels.
 const BEFORE_WALL: f64 = 20.0;
 
-impl<'a> Sheet<'a> {
+impl<'a> NetworkBuilder<'a> {
     pub(super) fn is_shown(&self, message: MessageId) -> bool {
         let trace = self.source.trace;
         !trace.sent(message).is_some_and(|sent| is_left_out(trace, self.without, sent))
@@ -49,7 +49,7 @@ impl<'a> Sheet<'a> {
         let all: Vec<&InFlight> =
             self.source.in_flight.iter().filter(|it| self.is_shown(it.message)).collect();
         // Chips avoid only each other, so that other labels do not jump as a chip passes.
-        let mut chips = Field::new(self.view.width, self.view.height);
+        let mut chips = LabelPlacer::new(self.view.width, self.view.height);
         for packet in all.iter().take(MAX_PACKETS) {
             self.lay_packet(packet, Some(&mut chips).filter(|_| all.len() <= MAX_CHIPS));
         }
@@ -66,7 +66,7 @@ impl<'a> Sheet<'a> {
     }
 
     /// Lays out a packet as a label on or beside its link, or as a dot if there is no space.
-    fn lay_packet(&mut self, packet: &InFlight, chips: Option<&mut Field>) {
+    fn lay_packet(&mut self, packet: &InFlight, chips: Option<&mut LabelPlacer>) {
         let key = (packet.message, packet.name.copy);
         let (from, to) = self.ends_of(packet.link).unwrap_or((packet.name.from, packet.name.from));
         let mut at = self.plan.along(from, to, f64::from(packet.progress) / 1_000.0);

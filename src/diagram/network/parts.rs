@@ -6,7 +6,7 @@ use lightcone_engine::base::{LinkId, NodeId, Sort};
 use lightcone_engine::sim::{Icon, NodeStatus, Role, Span, SpanKind};
 use lightcone_words::say;
 
-use super::{LinkLine, LinkState, NodeMark, Sheet};
+use super::{LinkLine, LinkState, NodeMark, NetworkBuilder};
 use crate::layout::plural;
 use crate::look::is_note_left_out;
 use crate::shape::{Anchor, Font, Point, Rect};
@@ -20,7 +20,7 @@ const MIN_CLOCK_OFF: i64 = 100_000_000;
 /// Maximum number of inaccurate clocks for which a map shows the errors as text.
 const MAX_CLOCKS_TOLD: usize = 6;
 
-impl Sheet<'_> {
+impl NetworkBuilder<'_> {
     /// Returns whether the picture may reveal the status of `node`.
     fn tells_of(&self, node: NodeId) -> bool {
         self.is_outside()

@@ -7,9 +7,9 @@ use lightcone_engine::base::{NodeId, TrueTime};
 use lightcone_engine::sim::orbit::{self, Constellation};
 use lightcone_engine::sim::{Place, Topology};
 
-use super::arrange::{Arranged, arrange};
+use super::arrange::{Arrangement, arrange};
 use super::large::Mover;
-use super::large::seats::Party;
+use super::large::seats::SeatingInput;
 use crate::shape::Point;
 use crate::stage::card::Size;
 
@@ -38,7 +38,7 @@ pub(super) struct Plan {
     bounds: (Point, Point),
     /// Whether the x and y axes are swapped, so that a row of nodes runs vertically in a portrait picture.
     is_turned: bool,
-    arranged: Arranged,
+    arranged: Arrangement,
 }
 
 impl Plan {
@@ -69,11 +69,11 @@ impl Plan {
         let is_turned =
             !is_map && height > width && bounds.1.x - bounds.0.x > 1.8 * (bounds.1.y - bounds.0.y);
         let mut plan =
-            Self { width, height, is_map, is_large, bounds, is_turned, arranged: Arranged::default() };
+            Self { width, height, is_map, is_large, bounds, is_turned, arranged: Arrangement::default() };
         let own = |margin| places().map(|place| plan.place(topology, place, at, margin)).collect();
         plan.arranged = if is_large {
             let places = places().filter_map(fixed).map(|at| plan.centred(at.x, at.y)).collect();
-            Party { topology, places, rows, room: (width, height) }.seat()
+            SeatingInput { topology, places, rows, room: (width, height) }.seat()
         } else {
             arrange((width, height), rows, is_map, own)
         };

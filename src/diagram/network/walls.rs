@@ -7,7 +7,7 @@ use lightcone_engine::sim::Span;
 use lightcone_words::say;
 
 use super::parts::around;
-use super::{Region, Sheet};
+use super::{Region, NetworkBuilder};
 use crate::shape::{Anchor, Font, Point};
 use crate::theme::Tone;
 
@@ -22,12 +22,12 @@ const REACH: f64 = 37.0;
 
 /// A straight dividing line: the points whose dot product with `normal` equals `offset`.
 #[derive(Clone, Copy)]
-pub(super) struct Divide {
+pub(super) struct DividingLine {
     normal: Point,
     offset: f64,
 }
 
-impl Divide {
+impl DividingLine {
     fn side(self, at: Point) -> f64 {
         at.x * self.normal.x + at.y * self.normal.y - self.offset
     }
@@ -80,7 +80,7 @@ pub(crate) fn zigzag(from: Point, to: Point) -> Vec<Point> {
     (0..=teeth).map(tip).collect()
 }
 
-impl Sheet<'_> {
+impl NetworkBuilder<'_> {
     /// Draws a partition as a wall between the group and the other nodes. If no wall fits, each node of the
     /// group gets a ring.
     pub(super) fn lay_partition(&mut self, span: &Span) {
@@ -101,7 +101,7 @@ impl Sheet<'_> {
             };
             nodes.flat_map(outline).collect()
         };
-        let between = |has_plates| Divide::between(&corners(true, has_plates), &corners(false, has_plates));
+        let between = |has_plates| DividingLine::between(&corners(true, has_plates), &corners(false, has_plates));
         // In the large layout, the wall may pass behind the nodes' plates. A map wraps around, so no line can
         // divide it.
         let wall = between(true)

@@ -9,7 +9,7 @@ use lightcone_engine::sim::{Icon, Place};
 
 use super::large::{Layers, Pipe};
 use super::place::MAX_LATITUDE;
-use super::{NetworkPicture, NetworkView, Sheet, coasts};
+use super::{NetworkPicture, NetworkView, NetworkBuilder, coasts};
 use crate::hit::Hit;
 use crate::place::{add_badges, add_clear_badges};
 use crate::shape::{Drawing, Figure, Font, Point, Rect, Shape, Style};
@@ -212,7 +212,7 @@ impl World {
     }
 }
 
-impl Sheet<'_> {
+impl NetworkBuilder<'_> {
     pub(super) fn scenery(&self) -> Scenery {
         if self.plan.is_map() {
             let (from, to) = self.plan.map();

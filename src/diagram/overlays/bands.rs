@@ -24,7 +24,7 @@ use lightcone_words::{english, say};
 
 use super::Overlay;
 use super::operations::{HALF, x};
-use crate::layout::Sheet;
+use crate::layout::PictureBuilder;
 use crate::picture::{Band, BandKind};
 use crate::shape::{Anchor, Font, Point};
 use crate::source::Source;
@@ -61,20 +61,20 @@ pub(crate) fn room(source: &Source<'_>, view: &View) -> f64 {
 }
 
 /// The explanation of a consistency result, wrapped into lines.
-struct Said {
+struct WrappedExplanation {
     lines: Vec<String>,
     /// The height of the two value bands above the text, in pixels.
     below: f64,
 }
 
-fn said(source: &Source<'_>, view: &View) -> Option<Said> {
+fn said(source: &Source<'_>, view: &View) -> Option<WrappedExplanation> {
     let length = view.width - 14.0;
     if !view.shows(OVERLAY.id) || view.view_as != ViewAs::Outside {
         return None;
     }
     let shown = source.index.operations(source.trace);
     let Some(clash) = shown.clash(source, view) else {
-        return Some(Said { lines: lines(&shown.order_says(source.trace, view)?, length), below: 0.0 });
+        return Some(WrappedExplanation { lines: lines(&shown.order_says(source.trace, view)?, length), below: 0.0 });
     };
     // A vertical diagram only has space for a short sentence.
     let is_brief = view.is_brief || view.look.is_vertical;
@@ -85,7 +85,7 @@ fn said(source: &Source<'_>, view: &View) -> Option<Said> {
         false => shown.forbidden(source.trace, clash),
     };
     let below = if view.look.is_vertical || shown.both(clash).is_none() { 0.0 } else { 2.0 * BELOW };
-    Some(Said { lines: lines(&sentence, length), below })
+    Some(WrappedExplanation { lines: lines(&sentence, length), below })
 }
 
 /// Wraps `sentence` into lines at most `length` pixels wide.
@@ -103,7 +103,7 @@ fn lines(sentence: &str, length: f64) -> Vec<String> {
     lines
 }
 
-fn draw(sheet: &mut Sheet<'_>) {
+fn draw(sheet: &mut PictureBuilder<'_>) {
     // Only an outside observer knows the replies that all clients received.
     if !sheet.is_outside() {
         return;
@@ -115,7 +115,7 @@ fn draw(sheet: &mut Sheet<'_>) {
 }
 
 /// Marks each operation at a time when it may have taken effect, with its position in a valid order.
-fn draw_order(sheet: &mut Sheet<'_>) {
+fn draw_order(sheet: &mut PictureBuilder<'_>) {
     let shown = sheet.source.index.operations(sheet.source.trace);
     // A linearizable history may still violate the selected level. For a weaker level, the operations' labels
     // already show their positions.
@@ -154,7 +154,7 @@ fn draw_order(sheet: &mut Sheet<'_>) {
 }
 
 /// Returns the visible x range of a value band, or `None` if it is off screen.
-fn extent(sheet: &Sheet<'_>, band: &Held) -> Option<(f64, f64)> {
+fn extent(sheet: &PictureBuilder<'_>, band: &Held) -> Option<(f64, f64)> {
     let frame = sheet.frame;
     let from = band.from.map_or(Some(frame.left), |(instant, _)| x(sheet, instant))?;
     let (from, to) = (from.max(frame.left), x(sheet, band.to.0)?.min(frame.right));
@@ -162,7 +162,7 @@ fn extent(sheet: &Sheet<'_>, band: &Held) -> Option<(f64, f64)> {
 }
 
 /// Draws two bands for the conflicting values that a record would have to hold at the same time.
-fn draw_contradiction(sheet: &mut Sheet<'_>) {
+fn draw_contradiction(sheet: &mut PictureBuilder<'_>) {
     let shown = sheet.source.index.operations(sheet.source.trace);
     let Some(clash) = shown.clash(sheet.source, sheet.view) else { return };
     let Some(both) = shown.both(clash) else { return };
@@ -210,7 +210,7 @@ fn draw_contradiction(sheet: &mut Sheet<'_>) {
 }
 
 /// Reserves the area of the two value bands in a vertical diagram, so that the last lane's labels avoid them.
-fn keep_free(sheet: &mut Sheet<'_>) {
+fn keep_free(sheet: &mut PictureBuilder<'_>) {
     let shown = sheet.source.index.operations(sheet.source.trace);
     let both = shown.clash(sheet.source, sheet.view).and_then(|clash| shown.both(clash));
     for (from, to) in both.into_iter().flatten().filter_map(|band| extent(sheet, band)).collect::<Vec<_>>() {
@@ -224,7 +224,7 @@ fn keep_free(sheet: &mut Sheet<'_>) {
 
 /// Lays out the explanation of the consistency result. It must be placed before other labels, because a
 /// sentence with a missing line could mean the opposite.
-pub(crate) fn say_why(sheet: &mut Sheet<'_>) {
+pub(crate) fn say_why(sheet: &mut PictureBuilder<'_>) {
     let frame = sheet.frame;
     let foot = if sheet.view.drawn_axis() == Axis::TrueTime && !sheet.source.trace.is_timeless() {
         0.0
@@ -235,7 +235,7 @@ pub(crate) fn say_why(sheet: &mut Sheet<'_>) {
         14.0,
         if frame.is_vertical { frame.width + 14.0 - foot - sheet.view.below } else { TOP + 10.0 },
     );
-    let Some(Said { lines, below }) = said(sheet.source, sheet.view).filter(|_| !sheet.staging.is_strip)
+    let Some(WrappedExplanation { lines, below }) = said(sheet.source, sheet.view).filter(|_| !sheet.staging.is_strip)
     else {
         return;
     };

@@ -22,7 +22,7 @@ use lightcone_engine::base::EventId;
 use lightcone_words::english;
 
 use super::Overlay;
-use crate::layout::Sheet;
+use crate::layout::PictureBuilder;
 
 pub(super) const OVERLAY: Overlay = Overlay {
     id: "chain",
@@ -33,7 +33,7 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-fn draw(sheet: &mut Sheet<'_>) {
+fn draw(sheet: &mut PictureBuilder<'_>) {
     let trace = sheet.source.trace;
     let is_known = |event: &EventId| event.index() < trace.len() && sheet.sees(*event);
     let selected = sheet.view.selected_event().filter(is_known);

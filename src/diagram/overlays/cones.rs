@@ -24,7 +24,7 @@ use lightcone_engine::base::EventId;
 use lightcone_words::{english, say};
 
 use super::Overlay;
-use crate::layout::{Row, Sheet, Text};
+use crate::layout::{Row, PictureBuilder, Text};
 use crate::picture::{Band, BandKind, Wedge};
 use crate::shape::{Font, Point};
 use crate::theme::Tone;
@@ -49,7 +49,7 @@ const POINTED: f64 = 4.0;
 /// it.
 const ON_EDGE: f64 = 0.01;
 
-fn draw(sheet: &mut Sheet<'_>) {
+fn draw(sheet: &mut PictureBuilder<'_>) {
     let Some(reach) = sheet.reach().cloned() else { return };
     let (trace, frame) = (sheet.source.trace, sheet.frame);
     let present = sheet.present().filter(|_| !trace.is_of_log());
@@ -139,7 +139,7 @@ fn outline(hull: &[Point], depths: &[Point]) -> Vec<Point> {
 }
 
 /// Labels the past and future cones, if the other labels have left space inside them.
-pub(crate) fn name(sheet: &mut Sheet<'_>) {
+pub(crate) fn name(sheet: &mut PictureBuilder<'_>) {
     let apex = sheet.picture.dots.iter().find(|dot| dot.is_selected).map(|dot| dot.at);
     let Some(apex) = apex.filter(|_| sheet.frame.gap >= 70.0) else { return };
     for Wedge { kind, corners } in sheet.picture.wedges.clone() {

@@ -25,7 +25,7 @@ use lightcone_words::{english, say};
 
 use super::Overlay;
 use crate::hit::Hit;
-use crate::layout::{Row, Sheet, Text, Tie, plural};
+use crate::layout::{Row, PictureBuilder, Text, LabelAttachment, plural};
 use crate::picture::{Breaking, CutLine, Handle};
 use crate::shape::{Font, Point};
 use crate::theme::Tone;
@@ -48,7 +48,7 @@ const BEFORE: f64 = 5.0;
 /// Maximum number of messages highlighted for making a cut inconsistent. The label still counts all of them.
 const MAX_BREACHES: usize = 24;
 
-fn draw(sheet: &mut Sheet<'_>) {
+fn draw(sheet: &mut PictureBuilder<'_>) {
     let Some(cut) = sheet.view.cut.as_ref().filter(|_| sheet.is_outside()) else { return };
     let (trace, causality) = (sheet.source.trace, sheet.source.causality);
     let cut = Frontier::new(causality, cut.counts());
@@ -70,7 +70,7 @@ fn draw(sheet: &mut Sheet<'_>) {
     let breaking: Vec<Breaking> = drawn.collect();
     for breaking in &breaking {
         let places = [0.3, 0.7, 0.2, 0.8].map(|share| breaking.from.toward(breaking.to, share));
-        let tie = Tie { arrows: &[Hit::Message(breaking.message, 0)], feet: &places, ..Tie::default() };
+        let tie = LabelAttachment { arrows: &[Hit::Message(breaking.message, 0)], feet: &places, ..LabelAttachment::default() };
         let is_said =
             sheet.put_tied(Text(say!("cut.breach"), Font::Badge, Tone::Lost), &places, tie).is_some();
         sheet.picture.counts.unsaid += usize::from(!is_said);
@@ -85,14 +85,14 @@ fn draw(sheet: &mut Sheet<'_>) {
         Some(CutLine { handles, breaking, breaches: breaches.len(), name: sheet.speak(|| says) });
 }
 
-fn handle(sheet: &Sheet<'_>, cut: &Frontier, row: &Row) -> Handle {
+fn handle(sheet: &PictureBuilder<'_>, cut: &Frontier, row: &Row) -> Handle {
     let at = Point::new(place(sheet, cut, row.node), row.y);
     Handle { node: row.node, at, inside: cut.count(row.node) }
 }
 
 /// Returns the x coordinate at which the cut crosses a node's lane. It lies between the last included event
 /// and the next, normally close to the former.
-fn place(sheet: &Sheet<'_>, cut: &Frontier, node: NodeId) -> f64 {
+fn place(sheet: &PictureBuilder<'_>, cut: &Frontier, node: NodeId) -> f64 {
     let lane = sheet.source.index.lane(sheet.source.trace, node);
     let inside = cut.count(node) as usize;
     let x = |place: usize| lane.get(place).map(|&event| sheet.x(EventId(event)));
@@ -114,7 +114,7 @@ fn place(sheet: &Sheet<'_>, cut: &Frontier, node: NodeId) -> f64 {
 
 /// Returns the cut's label, such as `consistent cut, 3 messages under way` or
 /// `no consistent cut: 2 messages break it`.
-fn says(sheet: &Sheet<'_>, cut: &Frontier, breaches: usize) -> String {
+fn says(sheet: &PictureBuilder<'_>, cut: &Frontier, breaches: usize) -> String {
     if breaches > 0 {
         let messages = plural(breaches, say!("cut.message-breaks"), say!("cut.messages-break"));
         return say!("cut.is-inconsistent", breaches, messages);

@@ -7,7 +7,7 @@ use lightcone_engine::base::Duration;
 use lightcone_engine::sim::{Codec, FateEntry, FateUnit, Item, Outcome, Widget};
 use lightcone_words::{say, translate};
 
-use crate::layout::{Sheet, Text, Tie};
+use crate::layout::{PictureBuilder, Text, LabelAttachment};
 use crate::picture::{Arrow, ArrowKind};
 use crate::shape::{Anchor, Figure, Font, Point, Shape, Style};
 use crate::stage::chip::{centred, written};
@@ -27,7 +27,7 @@ const COST: &str = "transport-cost";
 const ADMINISTRATOR: &str = "administrator";
 
 /// Lays out the fault symbols. The arrows must already be laid out.
-pub(crate) fn lay(sheet: &mut Sheet<'_>) {
+pub(crate) fn lay(sheet: &mut PictureBuilder<'_>) {
     if !sheet.staging.has_fault_signs || !sheet.is_outside() || sheet.picture.arrows.len() > MAX_ARROWS {
         return;
     }
@@ -53,29 +53,29 @@ fn is_broken(staging: &Staging<'_>, fault: &str) -> bool {
 
 /// Returns the hop-by-hop history of the packet that `arrow` represents, excluding other copies of the
 /// message.
-fn fate<'a>(sheet: &Sheet<'a>, arrow: &Arrow) -> impl Iterator<Item = FateEntry<'a>> + use<'a> {
+fn fate<'a>(sheet: &PictureBuilder<'a>, arrow: &Arrow) -> impl Iterator<Item = FateEntry<'a>> + use<'a> {
     let (trace, copy) = (sheet.source.trace, arrow.copy);
     let fate = if arrow.message.index() < trace.messages() { trace.fate(arrow.message) } else { Vec::new() };
     fate.into_iter().filter(move |entry| entry.copy == copy)
 }
 
-fn add(sheet: &mut Sheet<'_>, kind: &'static str, name: String, shapes: Vec<(Shape, Style)>) {
+fn add(sheet: &mut PictureBuilder<'_>, kind: &'static str, name: String, shapes: Vec<(Shape, Style)>) {
     sheet.details.signs.push(Figure { shapes, name, ..Figure::new("sign", kind, Tone::Ink) });
 }
 
 /// Adds a label beside the fault symbol at `at`.
-fn explain(sheet: &mut Sheet<'_>, says: &str, at: Point) {
+fn explain(sheet: &mut PictureBuilder<'_>, says: &str, at: Point) {
     let text = Text(says, Font::Badge, Tone::Lost);
     let size = sheet.reach_of(text);
     let (along, across) = (size.x / 2.0 + 1.5 * SIGN + 4.0, size.y / 2.0 + 1.5 * SIGN + 4.0);
     let places = [(0.0, across), (0.0, -across), (along, 0.0), (-along, 0.0)];
     let places = places.map(|(x, y)| Point::new(at.x + x, at.y + y));
-    sheet.insist(&[text], &places, Tie { feet: &[at], ..Tie::default() }, places[0]);
+    sheet.insist(&[text], &places, LabelAttachment { feet: &[at], ..LabelAttachment::default() }, places[0]);
 }
 
 /// Draws a dashed border between adjacent lanes that belong to different agencies, labelled with the
 /// agencies' names.
-fn borders(sheet: &mut Sheet<'_>) {
+fn borders(sheet: &mut PictureBuilder<'_>) {
     let Some(agencies) = sheet.source.topology.map(|it| it.agencies()) else { return };
     for pair in sheet.rows.clone().windows(2) {
         let (Some(one), Some(other)) = (agencies.owner(pair[0].node), agencies.owner(pair[1].node)) else {
@@ -104,7 +104,7 @@ fn borders(sheet: &mut Sheet<'_>) {
 }
 
 /// Draws a no-entry sign wherever an administrator's rule blocked a message, and labels each rule once.
-fn rules(sheet: &mut Sheet<'_>, arrows: &[Arrow]) {
+fn rules(sheet: &mut PictureBuilder<'_>, arrows: &[Arrow]) {
     let (trace, mut said) = (sheet.source.trace, Vec::new());
     for arrow in arrows.iter().filter(|arrow| arrow.kind == ArrowKind::Lost && arrow.has_tip) {
         let stopped = fate(sheet, arrow).find(|it| it.fault == ADMINISTRATOR && it.outcome == Outcome::Lost);
@@ -132,7 +132,7 @@ fn rules(sheet: &mut Sheet<'_>, arrows: &[Arrow]) {
 }
 
 /// Draws an empty house at the tip of each message that was sent to an outdated address.
-fn old_addresses(sheet: &mut Sheet<'_>, arrows: &[Arrow]) {
+fn old_addresses(sheet: &mut PictureBuilder<'_>, arrows: &[Arrow]) {
     const HOUSE: [(f64, f64); 7] =
         [(-1.1, 1.0), (-1.1, -0.6), (-1.5, -0.6), (0.0, -1.8), (1.5, -0.6), (1.1, -0.6), (1.1, 1.0)];
     let (trace, mut said) = (sheet.source.trace, Vec::new());
@@ -158,7 +158,7 @@ fn old_addresses(sheet: &mut Sheet<'_>, arrows: &[Arrow]) {
 }
 
 /// Draws a question mark wherever a node decoded a message with the wrong codec.
-fn misread(sheet: &mut Sheet<'_>, arrows: &[Arrow]) {
+fn misread(sheet: &mut PictureBuilder<'_>, arrows: &[Arrow]) {
     let mut said = Vec::new();
     for arrow in arrows.iter().filter(|arrow| arrow.received.is_some() && arrow.has_tip) {
         // Flipped bits are recorded under their own fault, not under "network".
@@ -189,7 +189,7 @@ fn misread(sheet: &mut Sheet<'_>, arrows: &[Arrow]) {
 }
 
 /// Draws a coin on each message that had a cost. More expensive messages get larger coins.
-fn coins(sheet: &mut Sheet<'_>, arrows: &[Arrow]) {
+fn coins(sheet: &mut PictureBuilder<'_>, arrows: &[Arrow]) {
     let charge = |arrow: &Arrow| -> u64 {
         fate(sheet, arrow)
             .filter(|it| it.fault == COST && it.unit == FateUnit::MicroEuros)

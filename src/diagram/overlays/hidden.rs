@@ -24,7 +24,7 @@ use lightcone_engine::sim::EventKind;
 use lightcone_words::english;
 
 use super::Overlay;
-use crate::layout::{Course, Sheet};
+use crate::layout::{Course, PictureBuilder};
 use crate::picture::ArrowKind;
 
 pub(super) const OVERLAY: Overlay = Overlay {
@@ -41,7 +41,7 @@ const MAX_ARROWS: usize = 300;
 /// Maximum number of receive events examined.
 const MAX_RECEIVES: usize = 2_000;
 
-fn draw(sheet: &mut Sheet<'_>) {
+fn draw(sheet: &mut PictureBuilder<'_>) {
     let trace = sheet.source.trace;
     let shown: Vec<NodeId> = NodeId::first(trace.nodes()).filter(|&node| sheet.y(node).is_some()).collect();
     if shown.len() == trace.nodes() {
@@ -72,7 +72,7 @@ fn draw(sheet: &mut Sheet<'_>) {
 
 /// Returns the events on visible lanes that `event` first learns of by receiving a message from a hidden
 /// lane. Only the latest are returned: any that happened before another is omitted.
-fn causes(sheet: &Sheet<'_>, shown: &[NodeId], event: EventId) -> Vec<EventId> {
+fn causes(sheet: &PictureBuilder<'_>, shown: &[NodeId], event: EventId) -> Vec<EventId> {
     let (trace, causality) = (sheet.source.trace, sheet.source.causality);
     let node = trace.node(event);
     let Some(sent) = trace.cause_elsewhere(event) else { return Vec::new() };
@@ -94,7 +94,7 @@ fn causes(sheet: &Sheet<'_>, shown: &[NodeId], event: EventId) -> Vec<EventId> {
     all.iter().copied().filter(|one| is_last(one) && !is_own(one)).collect()
 }
 
-fn lay(sheet: &mut Sheet<'_>, cause: EventId, event: EventId) {
+fn lay(sheet: &mut PictureBuilder<'_>, cause: EventId, event: EventId) {
     let (Some(from), Some(to)) = (sheet.point(cause), sheet.point(event)) else { return };
     let Some(message) = sheet.source.trace.message(event).filter(|_| sheet.sees(cause)) else { return };
     let (sent, received, kind) = (Some(cause), Some(event), ArrowKind::Through);

@@ -19,7 +19,7 @@
 use lightcone_words::english;
 
 use super::{LEGEND, Overlay};
-use crate::layout::Sheet;
+use crate::layout::PictureBuilder;
 use crate::legend;
 use crate::shape::Point;
 
@@ -32,7 +32,7 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-fn draw(sheet: &mut Sheet<'_>) {
+fn draw(sheet: &mut PictureBuilder<'_>) {
     let (frame, y) = (sheet.frame, sheet.frame.height - 6.0);
     // There is no space for a legend if cards are below the lanes, the diagram is a strip, or the lanes
     // scroll.

@@ -25,7 +25,7 @@ use lightcone_words::{english, say};
 
 use super::Overlay;
 use crate::hit::Hit;
-use crate::layout::{Need, Sheet, Text, Tie};
+use crate::layout::{LabelPriority, PictureBuilder, Text, LabelAttachment};
 use crate::picture::{Arrow, ArrowKind};
 use crate::place::{BADGE, beside_arrow};
 use crate::shape::{Font, Point};
@@ -71,7 +71,7 @@ struct Candidate {
 
 /// Labels the most important messages: those that the lesson text mentions or, outside lessons, those in
 /// flight.
-pub(crate) fn draw_first(sheet: &mut Sheet<'_>) {
+pub(crate) fn draw_first(sheet: &mut PictureBuilder<'_>) {
     match sheet.is_sparse() {
         true => write(sheet, &|_, it| it.is_named),
         false => write(sheet, &|sheet, it| sheet.picture.arrows[it.place].kind == ArrowKind::InFlight),
@@ -79,7 +79,7 @@ pub(crate) fn draw_first(sheet: &mut Sheet<'_>) {
 }
 
 /// Labels the highlighted messages before less important labels take the space.
-pub(crate) fn draw_lit(sheet: &mut Sheet<'_>) {
+pub(crate) fn draw_lit(sheet: &mut PictureBuilder<'_>) {
     if sheet.labels_all() && has_chips(sheet) {
         write_all_lit(sheet);
     } else if sheet.is_sparse() {
@@ -88,7 +88,7 @@ pub(crate) fn draw_lit(sheet: &mut Sheet<'_>) {
 }
 
 /// Labels the hovered or focused message, if a lesson's spotlight has left it unlabelled.
-pub(crate) fn draw_pointed(sheet: &mut Sheet<'_>) {
+pub(crate) fn draw_pointed(sheet: &mut PictureBuilder<'_>) {
     let (trace, staging) = (sheet.source.trace, sheet.staging);
     let focused =
         sheet.view.focus.filter(|event| event.index() < trace.len()).and_then(|event| trace.message(event));
@@ -106,7 +106,7 @@ pub(crate) fn draw_pointed(sheet: &mut Sheet<'_>) {
     }
 }
 
-fn draw(sheet: &mut Sheet<'_>) {
+fn draw(sheet: &mut PictureBuilder<'_>) {
     write(sheet, &|_, _| true);
     let is_unsaid = |it: &&Candidate| {
         !sheet.chipped.contains(&it.place) && sheet.picture.arrows[it.place].kind != ArrowKind::Stub
@@ -118,7 +118,7 @@ fn draw(sheet: &mut Sheet<'_>) {
 }
 
 /// Returns the unlabelled arrows that are eligible for a label, most important first.
-fn candidates(sheet: &Sheet<'_>) -> Vec<Candidate> {
+fn candidates(sheet: &PictureBuilder<'_>) -> Vec<Candidate> {
     let (trace, arrows) = (sheet.source.trace, &sheet.picture.arrows);
     let is_heard = |arrow: &&Arrow| arrow.kind == ArrowKind::Stub && arrow.received.is_some();
     let are_all_stubs = arrows.iter().all(|arrow| arrow.kind == ArrowKind::Stub);
@@ -156,7 +156,7 @@ fn candidates(sheet: &Sheet<'_>) -> Vec<Candidate> {
     ranked.into_iter().map(candidate).filter(|it| !it.text.is_empty()).collect()
 }
 
-fn has_chips(sheet: &Sheet<'_>) -> bool {
+fn has_chips(sheet: &PictureBuilder<'_>) -> bool {
     // The learner judges a cut by the arrows alone, and chips would hide where it crosses them.
     let is_cut_judged = sheet.view.is_cut_asked && sheet.view.cut.is_some();
     sheet.view.shows(OVERLAY.id) && !is_cut_judged && !(sheet.staging.is_strip && sheet.frame.gap < MIN_GAP)
@@ -164,7 +164,7 @@ fn has_chips(sheet: &Sheet<'_>) -> bool {
 
 /// Labels every highlighted arrow. The first pass tries the full and then the short text on the arrow itself;
 /// the second allows leader lines.
-fn write_all_lit(sheet: &mut Sheet<'_>) {
+fn write_all_lit(sheet: &mut PictureBuilder<'_>) {
     let mut all = candidates(sheet);
     all.retain(|chip| sheet.ranks.contains_key(&sheet.picture.arrows[chip.place].message));
     let covered: f64 =
@@ -178,7 +178,7 @@ fn write_all_lit(sheet: &mut Sheet<'_>) {
             let arrow = &sheet.picture.arrows[chip.place];
             let short = font(sheet, arrow).cut(&label(sheet, arrow.message), MAX_CHIP);
             let mut texts = is_roomy.then_some(&chip.text).into_iter().chain([&short]);
-            let need = has_leader.then_some(Need::Named);
+            let need = has_leader.then_some(LabelPriority::Named);
             _ = texts.any(|text| put_chip(sheet, &[chip.place], text, need));
         }
     }
@@ -188,7 +188,7 @@ fn write_all_lit(sheet: &mut Sheet<'_>) {
 /// space.
 ///
 /// The label belongs to the first arrow. If `need` is `None`, no leader line is used.
-fn put_chip(sheet: &mut Sheet<'_>, group: &[usize], words: &str, need: Option<Need>) -> bool {
+fn put_chip(sheet: &mut PictureBuilder<'_>, group: &[usize], words: &str, need: Option<LabelPriority>) -> bool {
     let (arrows, place) = (&sheet.picture.arrows, group[0]);
     let (arrow, sign) = (&arrows[place], sheet.sign_of(&arrows[place]));
     let text = Text(words, font(sheet, arrow), arrow.tone);
@@ -202,8 +202,8 @@ fn put_chip(sheet: &mut Sheet<'_>, group: &[usize], words: &str, need: Option<Ne
             .map(|_| sheet.feet_on(place))
             .unwrap_or_default(),
     );
-    let need = if arrow.kind == ArrowKind::InFlight && sheet.is_moving { Some(Need::Passing) } else { need };
-    let tie = Tie { owner: Some(hits[0]), arrows: &hits, feet: &feet, need: need.unwrap_or_default() };
+    let need = if arrow.kind == ArrowKind::InFlight && sheet.is_moving { Some(LabelPriority::Passing) } else { need };
+    let tie = LabelAttachment { owner: Some(hits[0]), arrows: &hits, feet: &feet, need: need.unwrap_or_default() };
     let Some(middle) = sheet.seat(text, size, &places(sheet, place, size), tie) else { return false };
     sheet.set(text, middle.moved(beside / 2.0, 0.0)).hit = Some(hits[0]);
     if let Some(sign) = sign {
@@ -214,7 +214,7 @@ fn put_chip(sheet: &mut Sheet<'_>, group: &[usize], words: &str, need: Option<Ne
 }
 
 /// Labels each candidate arrow that `is_wanted` accepts, in order of importance.
-fn write(sheet: &mut Sheet<'_>, is_wanted: &dyn Fn(&Sheet<'_>, &Candidate) -> bool) {
+fn write(sheet: &mut PictureBuilder<'_>, is_wanted: &dyn Fn(&PictureBuilder<'_>, &Candidate) -> bool) {
     if !has_chips(sheet) {
         return;
     }
@@ -241,7 +241,7 @@ fn write(sheet: &mut Sheet<'_>, is_wanted: &dyn Fn(&Sheet<'_>, &Candidate) -> bo
         let is_alike = |other: &&Candidate| !is_single && other.text == it.text && other.place != it.place;
         let broadcast = all.iter().filter(|other| other.origin == it.origin).filter(is_alike);
         let group = Vec::from_iter([it].into_iter().chain(broadcast).map(|own| own.place));
-        let need = Some(if it.is_named { Need::Named } else { Need::Wanted });
+        let need = Some(if it.is_named { LabelPriority::Named } else { LabelPriority::Wanted });
         let short = it.text.strip_suffix(say!("arrow.again-label")).and_then(|it| it.strip_suffix(", "));
         if [it.text.as_str()].into_iter().chain(short).any(|text| put_chip(sheet, &group, text, need)) {
             let is_covered = |other: &&Candidate| equal.iter().any(|own| own.origin == other.origin);
@@ -251,7 +251,7 @@ fn write(sheet: &mut Sheet<'_>, is_wanted: &dyn Fn(&Sheet<'_>, &Candidate) -> bo
 }
 
 /// Returns candidate positions for a label of the given size on the arrow with index `place`, best first.
-fn places(sheet: &Sheet<'_>, place: usize, size: (f64, f64)) -> Vec<Point> {
+fn places(sheet: &PictureBuilder<'_>, place: usize, size: (f64, f64)) -> Vec<Point> {
     let Arrow { kind, from, to, received, .. } = sheet.picture.arrows[place];
     let mut places = match kind {
         ArrowKind::InFlight => vec![to, to.moved(0.0, 20.0_f64.copysign(to.y - from.y))],
@@ -263,7 +263,7 @@ fn places(sheet: &Sheet<'_>, place: usize, size: (f64, f64)) -> Vec<Point> {
 }
 
 /// Returns candidate label positions along an arrow, followed by positions beside it.
-pub(crate) fn along(sheet: &Sheet<'_>, place: usize, size: (f64, f64)) -> Vec<Point> {
+pub(crate) fn along(sheet: &PictureBuilder<'_>, place: usize, size: (f64, f64)) -> Vec<Point> {
     let (Arrow { from, via, to, .. }, frame) = (&sheet.picture.arrows[place], &sheet.frame);
     let mut places = sheet.on_arrow(place);
     if via.is_none() && sheet.minds_arrows() {
@@ -273,12 +273,12 @@ pub(crate) fn along(sheet: &Sheet<'_>, place: usize, size: (f64, f64)) -> Vec<Po
     places
 }
 
-fn font(sheet: &Sheet<'_>, arrow: &Arrow) -> Font {
+fn font(sheet: &PictureBuilder<'_>, arrow: &Arrow) -> Font {
     if sheet.source.trace.is_reply(arrow.message) { Font::Reply } else { Font::Chip }
 }
 
 /// Returns the text of an arrow's label.
-fn says(sheet: &Sheet<'_>, arrow: &Arrow) -> String {
+fn says(sheet: &PictureBuilder<'_>, arrow: &Arrow) -> String {
     let (trace, engine, message) = (sheet.source.trace, sheet.staging.engine, arrow.message);
     let changed = arrow
         .received
@@ -326,7 +326,7 @@ fn says(sheet: &Sheet<'_>, arrow: &Arrow) -> String {
 
 /// Returns a message's label. It is empty if the send and the receive have different labels, as they may in
 /// an imported log, because those are shown at the events.
-fn label(sheet: &Sheet<'_>, message: MessageId) -> String {
+fn label(sheet: &PictureBuilder<'_>, message: MessageId) -> String {
     let trace = sheet.source.trace;
     match (trace.sent(message), trace.first_arrival(message)) {
         (Some(sent), Some(received)) if trace.label_word(sent) != trace.label_word(received) => String::new(),

@@ -25,7 +25,7 @@ use lightcone_words::{english, say, translate};
 use super::Overlay;
 use crate::hit::Hit;
 use crate::index::Loss;
-use crate::layout::{Course, MAX_LOSSES, Row, Sheet, Text, Tie, plural};
+use crate::layout::{Course, MAX_LOSSES, Row, PictureBuilder, Text, LabelAttachment, plural};
 use crate::look::is_left_out;
 use crate::picture::{Arrow, ArrowKind, BandKind, Cluster};
 use crate::shape::{Anchor, Font, Point};
@@ -54,7 +54,7 @@ const MIN_SLANT: f64 = 3.0;
 const CLEAR: f64 = 20.0;
 
 /// Lays out the arrows of lost messages. The labels that give the reasons are added later.
-pub(crate) fn lay_arrows(sheet: &mut Sheet<'_>) {
+pub(crate) fn lay_arrows(sheet: &mut PictureBuilder<'_>) {
     // No node can know that its message was lost.
     if !sheet.is_outside() || !sheet.view.shows(OVERLAY.id) {
         return;
@@ -82,7 +82,7 @@ pub(crate) fn lay_arrows(sheet: &mut Sheet<'_>) {
     sheet.picture.counts.losses = sheet.picture.arrows.len() - before;
 }
 
-fn draw_loss(sheet: &mut Sheet<'_>, entry: &FateEntry, sent: EventId, from: Point) {
+fn draw_loss(sheet: &mut PictureBuilder<'_>, entry: &FateEntry, sent: EventId, from: Point) {
     let receiver = sheet.source.trace.receiver(entry.message);
     let to = end(sheet, entry, from, sheet.y(receiver));
     let before = sheet.picture.arrows.len();
@@ -115,7 +115,7 @@ fn draw_loss(sheet: &mut Sheet<'_>, entry: &FateEntry, sent: EventId, from: Poin
 
 /// Labels each reason for a loss once, beside the first cross that has space. Skips reasons that a drawn cut,
 /// outage or partition already explains.
-fn draw(sheet: &mut Sheet<'_>) {
+fn draw(sheet: &mut PictureBuilder<'_>) {
     if sheet.staging.has_bare_losses {
         return;
     }
@@ -141,8 +141,8 @@ fn draw(sheet: &mut Sheet<'_>) {
         }
         let short = reason.split_once(": ").map_or(reason.as_str(), |(_, why)| why);
         let Arrow { message, copy, from, .. } = sheet.picture.arrows[place];
-        let tie = Tie { owner: Some(Hit::Message(message, copy)), ..Tie::default() };
-        let led = Tie { feet: &[to], ..tie };
+        let tie = LabelAttachment { owner: Some(Hit::Message(message, copy)), ..LabelAttachment::default() };
+        let led = LabelAttachment { feet: &[to], ..tie };
         let tries = [(reason.as_str(), tie), (short, tie), (short, led), (say!("arrow.lost"), led)];
         let is_said = tries.into_iter().any(|(text, tie)| {
             let text = Text(text, Font::Tag, tone);
@@ -165,7 +165,7 @@ fn draw(sheet: &mut Sheet<'_>) {
 /// The trace records a loss at the time when the packet entered the link. That would give a vertical line,
 /// which looks like a marker, so the line takes the slope of the previous message without extending beyond
 /// the current time.
-fn end(sheet: &Sheet<'_>, entry: &FateEntry, from: Point, lane: Option<f64>) -> Point {
+fn end(sheet: &PictureBuilder<'_>, entry: &FateEntry, from: Point, lane: Option<f64>) -> Point {
     let whole = lane.map_or(sheet.frame.gap * 0.8, |y| y - from.y);
     // A cut link or a manual drop has no position between the lanes. Put the cross just before the receiver's
     // lane, to show where the message was going.
@@ -204,7 +204,7 @@ fn end(sheet: &Sheet<'_>, entry: &FateEntry, from: Point, lane: Option<f64>) -> 
 
 /// Returns the y coordinates of the partition walls that were in place when a message was lost to a
 /// partition. Its line ends at the first wall it meets.
-fn walls(sheet: &Sheet<'_>, entry: &FateEntry) -> Vec<f64> {
+fn walls(sheet: &PictureBuilder<'_>, entry: &FateEntry) -> Vec<f64> {
     let is_walled = entry.fault == "partition" || entry.effect == "partition";
     let lasting = sheet.source.trace.spans().take_while(|_| is_walled).filter(|span| {
         span.kind == SpanKind::Partition && span.from <= entry.at && span.to.is_none_or(|to| entry.at <= to)
@@ -214,7 +214,7 @@ fn walls(sheet: &Sheet<'_>, entry: &FateEntry) -> Vec<f64> {
 
 /// Shortens the vertical offset `down` if the cross would land on a lane, where it would look like a crash of
 /// that node.
-fn off_lanes(sheet: &Sheet<'_>, from: f64, down: f64) -> f64 {
+fn off_lanes(sheet: &PictureBuilder<'_>, from: f64, down: f64) -> f64 {
     let clear = (sheet.frame.gap * 0.3).min(CLEAR);
     let is_near = |down: f64| sheet.rows.iter().any(|row| (row.y - from - down).abs() < clear);
     let nearer = down - 1.6 * clear * down.signum();
@@ -222,7 +222,7 @@ fn off_lanes(sheet: &Sheet<'_>, from: f64, down: f64) -> f64 {
 }
 
 /// Draws the number of losses per lane and axis interval, for when there are too many to draw individually.
-fn draw_clusters(sheet: &mut Sheet<'_>, found: &[&Loss]) {
+fn draw_clusters(sheet: &mut PictureBuilder<'_>, found: &[&Loss]) {
     let marks: Vec<_> = found.iter().map(|loss| (loss.sender, loss.value())).collect();
     for (Row { node, y, .. }, x, losses) in sheet.pieces(&marks) {
         let at = Point::new(x, y - sheet.frame.half_band() * 0.9);

@@ -20,7 +20,7 @@
 use lightcone_words::english;
 
 use super::Overlay;
-use crate::layout::{Sheet, Text};
+use crate::layout::{PictureBuilder, Text};
 use crate::picture::NowMark;
 use crate::scale;
 use crate::shape::{Font, Point};
@@ -36,7 +36,7 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-fn draw(sheet: &mut Sheet<'_>) {
+fn draw(sheet: &mut PictureBuilder<'_>) {
     let frame = sheet.frame;
     // The camera puts the current time exactly on the edge, so allow for rounding errors.
     let in_sight = frame.left - 0.01..=frame.right + 0.01;

@@ -24,7 +24,7 @@ use lightcone_words::{english, say};
 
 use super::Overlay;
 use super::states::extent;
-use crate::layout::{Row, Sheet, Text};
+use crate::layout::{Row, PictureBuilder, Text};
 use crate::picture::{Band, BandKind};
 use crate::shape::{Font, Point};
 use crate::theme::Tone;
@@ -44,7 +44,7 @@ const MAX: usize = 400;
 /// Half the height of an operation's bar, in pixels.
 pub(super) const HALF: f64 = 8.0;
 
-fn draw(sheet: &mut Sheet<'_>) {
+fn draw(sheet: &mut PictureBuilder<'_>) {
     let shown = sheet.source.index.operations(sheet.source.trace);
     if shown.ends.is_empty() {
         return;
@@ -103,7 +103,7 @@ fn failed(note: &Note<'_>) -> String {
 }
 
 fn draw_one(
-    sheet: &mut Sheet<'_>,
+    sheet: &mut PictureBuilder<'_>,
     row: Row,
     note: &Note<'_>,
     (from, to): (f64, f64),
@@ -134,7 +134,7 @@ fn draw_one(
 }
 
 /// Returns the x coordinate of the call or reply with the index `instant` in the history.
-pub(super) fn x(sheet: &Sheet<'_>, instant: u32) -> Option<f64> {
+pub(super) fn x(sheet: &PictureBuilder<'_>, instant: u32) -> Option<f64> {
     let moment = sheet.source.index.operations(sheet.source.trace).history.moment(instant)?;
     match (sheet.frame.axis, moment.event) {
         (Axis::TrueTime, _) => Some(sheet.frame.x(moment.at.0 as f64)),

@@ -5,7 +5,7 @@ use lightcone_engine::base::{EventId, NodeId};
 use lightcone_words::say;
 
 use crate::hit::Hit;
-use crate::layout::Sheet;
+use crate::layout::PictureBuilder;
 use crate::picture::{Arrow, ArrowKind};
 use crate::shape::{Anchor, Figure, Font, Point, Shape, Style};
 use crate::stage::chip::written;
@@ -17,7 +17,7 @@ use crate::words;
 pub(crate) const ROOM: f64 = 34.0;
 const RADIUS: f64 = 17.0;
 
-pub(crate) fn lay(sheet: &mut Sheet<'_>) {
+pub(crate) fn lay(sheet: &mut PictureBuilder<'_>) {
     let Some(light) = &sheet.staging.spotlight else { return };
     for &event in &light.asked_events {
         let is_pending = |arrow: &Arrow| {
@@ -37,18 +37,18 @@ pub(crate) fn lay(sheet: &mut Sheet<'_>) {
 }
 
 /// Returns an x coordinate just after the current time.
-fn ahead(sheet: &Sheet<'_>) -> f64 {
+fn ahead(sheet: &PictureBuilder<'_>) -> f64 {
     let frame = sheet.frame;
     sheet.present().map_or(frame.right, |x| x.clamp(frame.left, frame.right)) + ROOM - 6.0
 }
 
-fn radius(sheet: &Sheet<'_>) -> f64 {
+fn radius(sheet: &PictureBuilder<'_>) -> f64 {
     RADIUS.min(0.45 * sheet.frame.gap)
 }
 
 /// Extends the arrow with index `place` to a question mark on its receiver's lane. Returns `None` if that
 /// lane is hidden or is the sender's own.
-fn run_on(sheet: &mut Sheet<'_>, place: usize) -> Option<()> {
+fn run_on(sheet: &mut PictureBuilder<'_>, place: usize) -> Option<()> {
     let Arrow { message, copy, from, to, tone, .. } = sheet.picture.arrows[place];
     let (trace, frame) = (sheet.source.trace, sheet.frame);
     let receiver = trace.receiver(message);
@@ -68,7 +68,7 @@ fn run_on(sheet: &mut Sheet<'_>, place: usize) -> Option<()> {
     Some(())
 }
 
-fn question_mark(sheet: &mut Sheet<'_>, node: NodeId, at: Point) {
+fn question_mark(sheet: &mut PictureBuilder<'_>, node: NodeId, at: Point) {
     let radius = radius(sheet);
     sheet.block(at, radius);
     let (at, font) = (sheet.frame.turned(at), if radius < RADIUS { Font::Value } else { Font::Larger });
@@ -80,7 +80,7 @@ fn question_mark(sheet: &mut Sheet<'_>, node: NodeId, at: Point) {
     add(sheet, Figure { shapes, ..Figure::new("asked", "open", Tone::Accent) }, says);
 }
 
-fn ring(sheet: &mut Sheet<'_>, event: EventId) {
+fn ring(sheet: &mut PictureBuilder<'_>, event: EventId) {
     let radius = radius(sheet).min(15.0);
     let Some(spot) = sheet.spots.iter_mut().find(|spot| spot.events.contains(&event)) else { return };
     spot.clear = spot.clear.max(radius + 4.0);
@@ -91,7 +91,7 @@ fn ring(sheet: &mut Sheet<'_>, event: EventId) {
     add(sheet, Figure::new("asked", "ring", Tone::Accent).with(circle, Style::line(Tone::Accent, 3.0)), says);
 }
 
-fn add(sheet: &mut Sheet<'_>, figure: Figure, says: String) {
+fn add(sheet: &mut PictureBuilder<'_>, figure: Figure, says: String) {
     sheet.details.signs.push(figure);
     sheet.details.asked.push(says);
 }

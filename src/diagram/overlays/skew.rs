@@ -22,7 +22,7 @@
 use lightcone_words::{english, say};
 
 use super::Overlay;
-use crate::layout::{Sheet, Text};
+use crate::layout::{PictureBuilder, Text};
 use crate::shape::{Font, Point};
 use crate::theme::Tone;
 use crate::view::Selection;
@@ -37,7 +37,7 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-fn draw(sheet: &mut Sheet<'_>) {
+fn draw(sheet: &mut PictureBuilder<'_>) {
     let trace = sheet.source.trace;
     // No node can read another's clock, and an imported log has only the timestamps of individual events.
     if !sheet.is_outside() || trace.is_of_log() {

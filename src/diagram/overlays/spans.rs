@@ -26,7 +26,7 @@ use lightcone_engine::sim::{Span, SpanKind};
 use lightcone_words::{english, say};
 
 use super::{Overlay, states};
-use crate::layout::{Row, Sheet, Text};
+use crate::layout::{Row, PictureBuilder, Text};
 use crate::picture::{Band, BandKind};
 use crate::shape::{Font, Point};
 use crate::theme::Tone;
@@ -47,7 +47,7 @@ const MAX_SPANS: usize = 80;
 /// Minimum drawn length of a span that starts at the current instant, in pixels.
 const JUST_BEGUN: f64 = 12.0;
 
-fn draw(sheet: &mut Sheet<'_>) {
+fn draw(sheet: &mut PictureBuilder<'_>) {
     // No node can distinguish a pause or a partition from a slow network.
     if !sheet.is_outside() {
         return;
@@ -64,7 +64,7 @@ fn draw(sheet: &mut Sheet<'_>) {
     }
 }
 
-fn is_in_sight(sheet: &Sheet<'_>, span: &Span) -> bool {
+fn is_in_sight(sheet: &PictureBuilder<'_>, span: &Span) -> bool {
     let is_on_axis = match sheet.frame.axis {
         Axis::TrueTime => {
             let to = span.to.map_or(f64::INFINITY, |to| to.0 as f64);
@@ -83,24 +83,24 @@ fn is_in_sight(sheet: &Sheet<'_>, span: &Span) -> bool {
 
 /// Returns a span's end time, limited to the current time and the visible range, and whether the span
 /// continues beyond it.
-fn end(sheet: &Sheet<'_>, span: &Span) -> (TrueTime, bool) {
+fn end(sheet: &PictureBuilder<'_>, span: &Span) -> (TrueTime, bool) {
     let last = wires::last_instant(sheet.source, sheet.view, &sheet.frame);
     span.to.filter(|to| *to <= last).map_or((last, true), |to| (to, false))
 }
 
-fn length(sheet: &Sheet<'_>, span: &Span) -> Duration {
+fn length(sheet: &PictureBuilder<'_>, span: &Span) -> Duration {
     end(sheet, span).0.since(span.from)
 }
 
 /// Returns the y coordinates of a partition's walls, one between each pair of adjacent lanes that it
 /// separates.
-pub(super) fn walls(sheet: &Sheet<'_>, span: &Span) -> Vec<f64> {
+pub(super) fn walls(sheet: &PictureBuilder<'_>, span: &Span) -> Vec<f64> {
     let is_inside = |row: &Row| span.nodes.contains(&row.node);
     let parted = sheet.rows.windows(2).filter(|pair| is_inside(&pair[0]) != is_inside(&pair[1]));
     parted.map(|pair| pair[0].y.midpoint(pair[1].y)).collect()
 }
 
-fn draw_span(sheet: &mut Sheet<'_>, span: &Span) {
+fn draw_span(sheet: &mut PictureBuilder<'_>, span: &Span) {
     let Some((from, to)) = extent(sheet, span, &span.nodes) else { return };
     if span.kind == SpanKind::Partition {
         return draw_walls(sheet, span, (from, to));
@@ -115,7 +115,7 @@ fn draw_span(sheet: &mut Sheet<'_>, span: &Span) {
     sheet.picture.bands.push(Band { kind, at, width: to - from, height: 2.0 * half, name });
 }
 
-fn draw_walls(sheet: &mut Sheet<'_>, span: &Span, (from, to): (f64, f64)) {
+fn draw_walls(sheet: &mut PictureBuilder<'_>, span: &Span, (from, to): (f64, f64)) {
     let frame = sheet.frame;
     let half = (0.14 * frame.gap).min(if frame.is_vertical { 8.0 } else { 13.0 });
     let mut middles = walls(sheet, span);
@@ -140,7 +140,7 @@ fn draw_walls(sheet: &mut Sheet<'_>, span: &Span, (from, to): (f64, f64)) {
     }
 }
 
-fn name_wall(sheet: &mut Sheet<'_>, span: &Span, (from, to): (f64, f64), y: f64) {
+fn name_wall(sheet: &mut PictureBuilder<'_>, span: &Span, (from, to): (f64, f64), y: f64) {
     let at_firewall = |(place, reason, _): &(usize, String, Tone)| {
         reason == say!("loss.firewall")
             && (from - 1.0..=to + 20.0).contains(&sheet.picture.arrows[*place].to.x)
@@ -164,7 +164,7 @@ fn name_wall(sheet: &mut Sheet<'_>, span: &Span, (from, to): (f64, f64), y: f64)
 
 /// Returns the visible x range of a span on the lanes of `nodes`, if any. On axes other than true time, it
 /// extends from the first to the last event during the span.
-fn extent(sheet: &Sheet<'_>, span: &Span, nodes: &[NodeId]) -> Option<(f64, f64)> {
+fn extent(sheet: &PictureBuilder<'_>, span: &Span, nodes: &[NodeId]) -> Option<(f64, f64)> {
     let frame = sheet.frame;
     let trace = sheet.source.trace;
     let (from, to) = match frame.axis {
@@ -184,7 +184,7 @@ fn extent(sheet: &Sheet<'_>, span: &Span, nodes: &[NodeId]) -> Option<(f64, f64)
     (from < to).then_some((from, to))
 }
 
-fn held(sheet: &Sheet<'_>, node: NodeId, span: &Span) -> Option<(f64, f64)> {
+fn held(sheet: &PictureBuilder<'_>, node: NodeId, span: &Span) -> Option<(f64, f64)> {
     let trace = sheet.source.trace;
     let lane = sheet.source.index.lane(trace, node);
     let at = |event: &u32| trace.at(EventId(*event));
@@ -195,7 +195,7 @@ fn held(sheet: &Sheet<'_>, node: NodeId, span: &Span) -> Option<(f64, f64)> {
 }
 
 /// Returns a span's description, such as `paused 16 s` or `cut off: S22, S23`.
-fn says(sheet: &Sheet<'_>, span: &Span) -> String {
+fn says(sheet: &PictureBuilder<'_>, span: &Span) -> String {
     let trace = sheet.source.trace;
     let names: Vec<&str> = span.nodes.iter().map(|&node| trace.shown_name(node)).collect();
     let way = if span.one_way { say!("span.one-way") } else { "" };
@@ -214,7 +214,7 @@ fn says(sheet: &Sheet<'_>, span: &Span) -> String {
 }
 
 /// Appends the span's duration, if it has one, to the description `what`, separated by `between`.
-fn lasting(sheet: &Sheet<'_>, span: &Span, what: String, between: &str) -> String {
+fn lasting(sheet: &PictureBuilder<'_>, span: &Span, what: String, between: &str) -> String {
     // There are no durations in a trace without timestamps, or in a counterexample, whose steps take no time.
     if sheet.source.trace.is_timeless() || length(sheet, span) == Duration::ZERO {
         return what;

@@ -23,7 +23,7 @@ use lightcone_words::english;
 
 use super::Overlay;
 use crate::hit::Hit;
-use crate::layout::{Need, Sheet, Text, Tie};
+use crate::layout::{LabelPriority, PictureBuilder, Text, LabelAttachment};
 use crate::picture::Dot;
 use crate::shape::{Font, Point};
 use crate::theme::Tone;
@@ -45,7 +45,7 @@ const MAX_STAMPS: usize = 400;
 const MAX_NEEDED: usize = 16;
 
 /// Places the timestamps of the events in `View::named` before less important labels take the space.
-pub(crate) fn draw_named(sheet: &mut Sheet<'_>) {
+pub(crate) fn draw_named(sheet: &mut PictureBuilder<'_>) {
     if sheet.view.shows(OVERLAY.id) {
         let dots = &sheet.picture.dots;
         let named = (0..dots.len()).filter(|&place| sheet.view.named.contains(&dots[place].event)).collect();
@@ -53,7 +53,7 @@ pub(crate) fn draw_named(sheet: &mut Sheet<'_>) {
     }
 }
 
-fn draw(sheet: &mut Sheet<'_>) {
+fn draw(sheet: &mut PictureBuilder<'_>) {
     let named = &sheet.view.named;
     let chosen = |dot: &Dot| dot.is_selected || dot.is_second || dot.is_focused || named.contains(&dot.event);
     let (first, rest): (Vec<usize>, Vec<usize>) =
@@ -63,14 +63,14 @@ fn draw(sheet: &mut Sheet<'_>) {
 }
 
 /// Returns whether `event` needs no further label, because its timestamp `text` is empty or already shown.
-fn is_stamped(sheet: &Sheet<'_>, event: EventId, text: &str) -> bool {
+fn is_stamped(sheet: &PictureBuilder<'_>, event: EventId, text: &str) -> bool {
     let spot = |event| (sheet.source.trace.node(event), sheet.x(event));
     let serves = |other| other == event || (!sheet.view.stamps_first && spot(other) == spot(event));
     text.is_empty() || sheet.stamped.iter().any(|(other, stamp)| stamp == text && serves(*other))
 }
 
 /// Places timestamps beside the event markers with the given indices, and counts the events left without one.
-fn write(sheet: &mut Sheet<'_>, dots: Vec<usize>) {
+fn write(sheet: &mut PictureBuilder<'_>, dots: Vec<usize>) {
     let Some(stamps) = sheet.source.stamps else { return };
     let stamp = |place: usize| (place, (stamps.of)(sheet.picture.dots[place].event));
     let wanted: Vec<(usize, String)> = dots.into_iter().take(MAX_STAMPS).map(stamp).collect();
@@ -98,10 +98,10 @@ fn write(sheet: &mut Sheet<'_>, dots: Vec<usize>) {
             .into_iter()
             .chain(aside.into_iter().filter(|_| at.y != row.y))
             .filter(|place| (least..=most).contains(&place.x));
-        let need = if wanted.len() <= MAX_NEEDED { Need::Named } else { Need::Wanted };
+        let need = if wanted.len() <= MAX_NEEDED { LabelPriority::Named } else { LabelPriority::Wanted };
         // A leader line could move the timestamp out of order.
         let feet: &[Point] = if sheet.staging.orders_stamps { &[] } else { &[at] };
-        let tie = Tie { owner: Some(Hit::Event(event)), feet, need, ..Tie::default() };
+        let tie = LabelAttachment { owner: Some(Hit::Event(event)), feet, need, ..LabelAttachment::default() };
         if let Some(label) = sheet.put_tied(stamp, &Vec::from_iter(places), tie) {
             label.hit = Some(Hit::Event(event));
             sheet.stamped.push((event, text.clone()));
@@ -114,7 +114,7 @@ fn write(sheet: &mut Sheet<'_>, dots: Vec<usize>) {
 
 /// Returns the x range for the centre of an event's timestamp that keeps simultaneous timestamps on its node
 /// in left-to-right order.
-fn span_in_order(sheet: &Sheet<'_>, event: EventId) -> (f64, f64) {
+fn span_in_order(sheet: &PictureBuilder<'_>, event: EventId) -> (f64, f64) {
     let (mut least, mut most) = (f64::MIN, f64::MAX);
     if !sheet.staging.orders_stamps || sheet.frame.is_vertical {
         return (least, most);

@@ -22,7 +22,7 @@ use lightcone_engine::sim::{EventKind, Note, NoteKind};
 use lightcone_words::{english, say};
 
 use super::Overlay;
-use crate::layout::{Row, Sheet, Text};
+use crate::layout::{Row, PictureBuilder, Text};
 use crate::look::is_note_left_out;
 use crate::picture::{Band, BandKind};
 use crate::shape::{Font, Point};
@@ -48,7 +48,7 @@ const FURTHER: f64 = 21.0;
 /// Minimum gap between two beliefs in the same row, in pixels.
 const APART: f64 = 8.0;
 
-fn draw(sheet: &mut Sheet<'_>) {
+fn draw(sheet: &mut PictureBuilder<'_>) {
     let mut drawn = 0;
     for row in sheet.rows.clone() {
         let (trace, without) = (sheet.source.trace, &sheet.view.without);
@@ -85,7 +85,7 @@ fn draw(sheet: &mut Sheet<'_>) {
     }
 }
 
-fn draw_stretch(sheet: &mut Sheet<'_>, row: Row, note: &Note, (from, to): (f64, f64)) {
+fn draw_stretch(sheet: &mut PictureBuilder<'_>, row: Row, note: &Note, (from, to): (f64, f64)) {
     let trace = sheet.source.trace;
     let (half, says) = (half(sheet), note.spoken(trace));
     if !name_inside(sheet, row, Text(&says, Font::Small, Tone::Stage(Colour::OnFill)), (from, to))
@@ -114,13 +114,13 @@ fn draw_stretch(sheet: &mut Sheet<'_>, row: Row, note: &Note, (from, to): (f64, 
 }
 
 /// Returns half the height of a band on a lane, in pixels.
-pub(super) fn half(sheet: &Sheet<'_>) -> f64 {
+pub(super) fn half(sheet: &PictureBuilder<'_>) -> f64 {
     let share = if sheet.staging.is_strip { 0.47 } else { 0.3 };
     if sheet.frame.is_vertical { 6.0 } else { HALF }.min(sheet.frame.gap * share)
 }
 
 /// Places a label inside a band on a lane, between the event markers. Returns whether there was space.
-pub(super) fn name_inside(sheet: &mut Sheet<'_>, row: Row, text: Text<'_>, extent: (f64, f64)) -> bool {
+pub(super) fn name_inside(sheet: &mut PictureBuilder<'_>, row: Row, text: Text<'_>, extent: (f64, f64)) -> bool {
     if !sheet.frame.has_ruler() {
         let Text(words, _, tone) = text;
         let (room, font) = (extent.1 - extent.0 - 16.0, Font::Small);
@@ -137,7 +137,7 @@ pub(super) fn name_inside(sheet: &mut Sheet<'_>, row: Row, text: Text<'_>, exten
 
 /// Places a label beside a band on a lane, preferably on the side facing the other lanes. In a vertical
 /// diagram the label crosses the band.
-pub(super) fn name_beside(sheet: &mut Sheet<'_>, row: Row, text: Text<'_>, (from, to): (f64, f64)) {
+pub(super) fn name_beside(sheet: &mut PictureBuilder<'_>, row: Row, text: Text<'_>, (from, to): (f64, f64)) {
     let off = if sheet.frame.is_vertical { 0.0 } else { -row.outward * (half(sheet) + 12.0) };
     let middle = Point::new(from.midpoint(to), row.y);
     let across = [from.midpoint(to), to + 14.0, from - 14.0].map(|x| Point::new(x, row.y));
@@ -150,7 +150,7 @@ pub(super) fn name_beside(sheet: &mut Sheet<'_>, row: Row, text: Text<'_>, (from
     sheet.say(text, places, middle);
 }
 
-fn draw_belief(sheet: &mut Sheet<'_>, row: Row, note: &Note, (from, to): (f64, f64), lines: &mut Vec<f64>) {
+fn draw_belief(sheet: &mut PictureBuilder<'_>, row: Row, note: &Note, (from, to): (f64, f64), lines: &mut Vec<f64>) {
     let is_tight = sheet.staging.is_strip && sheet.frame.gap < 2.0 * FIRST;
     let most = ((sheet.frame.gap * 0.5 - FIRST) / FURTHER).max(0.0) as usize + usize::from(!is_tight);
     let says = note.spoken(sheet.source.trace);
@@ -190,7 +190,7 @@ fn draw_belief(sheet: &mut Sheet<'_>, row: Row, note: &Note, (from, to): (f64, f
 }
 
 /// Returns whether the event that started `note` is visible and already has the label `says`.
-fn is_said(sheet: &Sheet<'_>, note: &Note, says: &str) -> bool {
+fn is_said(sheet: &PictureBuilder<'_>, note: &Note, says: &str) -> bool {
     let trace = sheet.source.trace;
     let has_words =
         |event| matches!(trace.kind(event), EventKind::Local | EventKind::Decide | EventKind::Write);
@@ -200,7 +200,7 @@ fn is_said(sheet: &Sheet<'_>, note: &Note, says: &str) -> bool {
 
 /// Returns the visible x range of a state, belief or operation, if any. On a logical axis it extends from its
 /// first event to its last.
-pub(super) fn extent(sheet: &Sheet<'_>, note: &Note) -> Option<(f64, f64)> {
+pub(super) fn extent(sheet: &PictureBuilder<'_>, note: &Note) -> Option<(f64, f64)> {
     let (frame, trace) = (&sheet.frame, sheet.source.trace);
     let now = sheet.view.present(trace.now());
     let (from, to) = match frame.axis {

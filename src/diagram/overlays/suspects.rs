@@ -25,7 +25,7 @@ use lightcone_engine::base::EventId;
 use lightcone_words::{english, say};
 
 use super::Overlay;
-use crate::layout::{Row, Sheet, plural};
+use crate::layout::{Row, PictureBuilder, plural};
 use crate::picture::Cluster;
 use crate::shape::{Anchor, Font, Point};
 use crate::theme::Tone;
@@ -39,7 +39,7 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-fn draw(sheet: &mut Sheet<'_>) {
+fn draw(sheet: &mut PictureBuilder<'_>) {
     let trace = sheet.source.trace;
     if trace.suspects().is_empty() {
         return;
@@ -71,7 +71,7 @@ fn draw(sheet: &mut Sheet<'_>) {
 
 /// Shows the number of inconsistent events per lane and axis interval, excluding those in `alone`, which are
 /// drawn individually.
-fn count(sheet: &mut Sheet<'_>, alone: &BTreeSet<EventId>) {
+fn count(sheet: &mut PictureBuilder<'_>, alone: &BTreeSet<EventId>) {
     let (trace, index, window) = (sheet.source.trace, sheet.source.index, sheet.frame.window);
     let hidden = |event: &&EventId| {
         let value = index.place(trace, **event);

@@ -19,7 +19,7 @@
 use lightcone_words::english;
 
 use super::{Overlay, words};
-use crate::layout::Sheet;
+use crate::layout::PictureBuilder;
 
 pub(super) const OVERLAY: Overlay = Overlay {
     id: "timers",
@@ -30,6 +30,6 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-fn draw(sheet: &mut Sheet<'_>) {
+fn draw(sheet: &mut PictureBuilder<'_>) {
     words::draw_tags(sheet, words::Rank::Timer);
 }

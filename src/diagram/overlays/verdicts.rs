@@ -24,7 +24,7 @@ use lightcone_words::{english, translate};
 
 use super::Overlay;
 use crate::hit::Hit;
-use crate::layout::{Row, Sheet, Text, Tie};
+use crate::layout::{Row, PictureBuilder, Text, LabelAttachment};
 use crate::picture::{ArrowKind, Breach};
 use crate::shape::{Font, Point};
 use crate::source::Broken;
@@ -42,7 +42,7 @@ pub(super) const OVERLAY: Overlay = Overlay {
 /// Maximum number of text lines in a callout.
 const MAX_LINES: usize = 3;
 
-fn draw(sheet: &mut Sheet<'_>) {
+fn draw(sheet: &mut PictureBuilder<'_>) {
     let (trace, frame) = (sheet.source.trace, sheet.frame);
     let first = sheet.picture.breaches.len();
     let (mut labels, mut on_other_lanes) = (Vec::new(), Vec::new());
@@ -101,7 +101,7 @@ fn draw(sheet: &mut Sheet<'_>) {
 ///
 /// This is where the sender times out, or else where the lost message would have arrived, or else the current
 /// time.
-fn landing(sheet: &Sheet<'_>, broken: &Broken) -> Option<f64> {
+fn landing(sheet: &PictureBuilder<'_>, broken: &Broken) -> Option<f64> {
     let (trace, request) = (sheet.source.trace, broken.event);
     let is_request = trace.kind(request) == EventKind::Send && !trace.is_reply(trace.message(request)?);
     if !(is_request && broken.is_failure() && broken.against.is_none() && sheet.is_sparse()) {
@@ -151,7 +151,7 @@ fn wrapped(text: &str, font: Font, width: f64) -> Vec<String> {
 
 /// Places a callout `clear` pixels from its event marker.
 fn write_callout(
-    sheet: &mut Sheet<'_>,
+    sheet: &mut PictureBuilder<'_>,
     lines: &[Text<'_>],
     (event, row, at): (EventId, Row, Point),
     clear: f64,
@@ -160,7 +160,7 @@ fn write_callout(
     let (frame, size) = (sheet.frame, Text::size_of(lines));
     let mut places =
         [clear, clear + size.1 + 2.0].map(|clear| sheet.beside_lines(lines, row, at, clear)).concat();
-    let tie = Tie { owner: Some(Hit::Event(event)), feet: &[at], ..Tie::default() };
+    let tie = LabelAttachment { owner: Some(Hit::Event(event)), feet: &[at], ..LabelAttachment::default() };
     if sheet.staging.is_strip {
         if let &[line] = lines {
             sheet.put_tied(line, &places, tie);

@@ -25,7 +25,7 @@ use lightcone_engine::base::EventId;
 use lightcone_words::{english, say};
 
 use super::Overlay;
-use crate::layout::{Row, Sheet, plural};
+use crate::layout::{Row, PictureBuilder, plural};
 use crate::picture::{ArrowKind, Cluster};
 use crate::shape::{Anchor, Font, Point};
 use crate::theme::Tone;
@@ -44,7 +44,7 @@ pub(super) const OVERLAY: Overlay = Overlay {
 /// messages. With more, they are shown as counts.
 const MAX_DRAWN: usize = 120;
 
-fn draw(sheet: &mut Sheet<'_>) {
+fn draw(sheet: &mut PictureBuilder<'_>) {
     let trace = sheet.source.trace;
     let is_shown =
         |event: &EventId| sheet.sees(*event) && sheet.rows.iter().any(|row| row.node == trace.node(*event));
@@ -66,7 +66,7 @@ fn draw(sheet: &mut Sheet<'_>) {
 
 /// Shows the number of backward messages received per lane and axis interval, for when there are too many to
 /// draw individually.
-fn count(sheet: &mut Sheet<'_>, events: &[EventId]) {
+fn count(sheet: &mut PictureBuilder<'_>, events: &[EventId]) {
     let trace = sheet.source.trace;
     let mark = |event: &EventId| (trace.node(*event), sheet.source.index.place(trace, *event));
     let marks: Vec<_> = events.iter().map(mark).collect();
@@ -84,7 +84,7 @@ fn count(sheet: &mut Sheet<'_>, events: &[EventId]) {
 
 /// Labels the arrow with index `place` with its negative latency, if the wall clocks say that it arrived
 /// before it was sent.
-fn point_out(sheet: &mut Sheet<'_>, place: usize) {
+fn point_out(sheet: &mut PictureBuilder<'_>, place: usize) {
     let trace = sheet.source.trace;
     let arrow = &sheet.picture.arrows[place];
     let (Some(sent), Some(received)) = (arrow.sent, arrow.received) else { return };

@@ -27,7 +27,7 @@ use lightcone_words::{english, say};
 use super::Overlay;
 use super::letters;
 use crate::hit::Hit;
-use crate::layout::{Need, Sheet, Spot, Text, Tie};
+use crate::layout::{LabelPriority, PictureBuilder, PlacedMark, Text, LabelAttachment};
 use crate::picture::{Arrow, ArrowKind, BlockForm};
 use crate::shape::{Anchor, Font, Point};
 use crate::stage::spotlight::Spotlight;
@@ -68,7 +68,7 @@ struct Tag {
     event: EventId,
 }
 
-fn draw(sheet: &mut Sheet<'_>) {
+fn draw(sheet: &mut PictureBuilder<'_>) {
     draw_tags(sheet, Rank::Decision);
     draw_tags(sheet, Rank::Deed);
     let (late, delayed) = (overtaken(sheet), draw_delays(sheet));
@@ -86,37 +86,37 @@ fn draw(sheet: &mut Sheet<'_>) {
 }
 
 /// Places a note on or beside the arrow with index `place`.
-fn remark(sheet: &mut Sheet<'_>, place: usize, text: Text<'_>) {
+fn remark(sheet: &mut PictureBuilder<'_>, place: usize, text: Text<'_>) {
     let hit = Hit::Message(sheet.picture.arrows[place].message, sheet.picture.arrows[place].copy);
     let (mut places, feet) = (letters::along(sheet, place, text.1.extent(text.0)), sheet.on_arrow(place));
     // Leave the middle of the arrow for its chip.
     places.drain(..3.min(feet.len() - 1));
-    sheet.put_tied(text, &places, Tie { owner: Some(hit), arrows: &[hit], feet: &feet, need: Need::Wanted });
+    sheet.put_tied(text, &places, LabelAttachment { owner: Some(hit), arrows: &[hit], feet: &feet, need: LabelPriority::Wanted });
 }
 
 /// Places a label beside an event marker. Returns whether there was space.
-fn put_tag(sheet: &mut Sheet<'_>, text: Text<'_>, spot: &Spot, is_named: bool) -> bool {
-    let need = if is_named { Need::Named } else { Need::Wanted };
-    let tie = Tie { owner: Some(Hit::Event(spot.events[0])), feet: &[spot.at], need, ..Tie::default() };
+fn put_tag(sheet: &mut PictureBuilder<'_>, text: Text<'_>, spot: &PlacedMark, is_named: bool) -> bool {
+    let need = if is_named { LabelPriority::Named } else { LabelPriority::Wanted };
+    let tie = LabelAttachment { owner: Some(Hit::Event(spot.events[0])), feet: &[spot.at], need, ..LabelAttachment::default() };
     sheet.put_tied(text, &sheet.beside(text, spot.row, spot.at, spot.clear), tie).is_some()
 }
 
 /// Labels the events that are selected or mentioned in the text, before other labels take the space.
-pub(crate) fn draw_named(sheet: &mut Sheet<'_>) {
+pub(crate) fn draw_named(sheet: &mut PictureBuilder<'_>) {
     if sheet.view.shows(OVERLAY.id) {
         draw_given(sheet);
         draw_tags(sheet, Rank::Named);
     }
 }
 
-fn given_tag<'a>(sheet: &Sheet<'a>, event: EventId) -> Option<&'a String> {
+fn given_tag<'a>(sheet: &PictureBuilder<'a>, event: EventId) -> Option<&'a String> {
     sheet.staging.spotlight.as_ref()?.tags.get(&event)
 }
 
 /// Places the event labels that the spotlight supplies. Simultaneous events share a marker, which may
 /// therefore get several labels.
-fn draw_given(sheet: &mut Sheet<'_>) {
-    let is_tagged = |spot: &&Spot| spot.events.iter().any(|event| given_tag(sheet, *event).is_some());
+fn draw_given(sheet: &mut PictureBuilder<'_>) {
+    let is_tagged = |spot: &&PlacedMark| spot.events.iter().any(|event| given_tag(sheet, *event).is_some());
     for spot in sheet.spots.iter().filter(is_tagged).cloned().collect::<Vec<_>>() {
         for &event in &spot.events {
             let Some(tag) = given_tag(sheet, event) else { continue };
@@ -127,7 +127,7 @@ fn draw_given(sheet: &mut Sheet<'_>) {
 }
 
 /// Labels the hovered event, if a lesson's spotlight has left it unlabelled.
-pub(crate) fn draw_pointed(sheet: &mut Sheet<'_>) {
+pub(crate) fn draw_pointed(sheet: &mut PictureBuilder<'_>) {
     let trace = sheet.source.trace;
     let is_bare = |event: &EventId| sheet.details.dimmed.contains(event) && trace.message(*event).is_none();
     let Some(event) = sheet.staging.pointed_event.filter(is_bare) else { return };
@@ -139,13 +139,13 @@ pub(crate) fn draw_pointed(sheet: &mut Sheet<'_>) {
 
 /// Truncates an event label to `MAX_TAG` pixels. In a lesson, labels are never truncated, and one wider than
 /// the picture is not shown.
-fn fitted(sheet: &Sheet<'_>, text: &str) -> String {
+fn fitted(sheet: &PictureBuilder<'_>, text: &str) -> String {
     if sheet.is_sparse() { text.to_owned() } else { Font::Tag.cut(text, MAX_TAG) }
 }
 
 /// Returns the label and its priority for the marker with index `place`. Among the marker's events, it
 /// prefers decisions and actions, then disk writes, then timers.
-fn tag(sheet: &Sheet<'_>, place: usize) -> Option<(Rank, Tag)> {
+fn tag(sheet: &PictureBuilder<'_>, place: usize) -> Option<(Rank, Tag)> {
     let (trace, view, events) = (sheet.source.trace, sheet.view, &sheet.spots[place].events);
     if events.iter().any(|event| given_tag(sheet, *event).is_some()) {
         return None;
@@ -195,7 +195,7 @@ fn tag(sheet: &Sheet<'_>, place: usize) -> Option<(Rank, Tag)> {
 }
 
 /// Places all event labels of the given priority.
-pub(super) fn draw_tags(sheet: &mut Sheet<'_>, rank: Rank) {
+pub(super) fn draw_tags(sheet: &mut PictureBuilder<'_>, rank: Rank) {
     let trace = sheet.source.trace;
     let all = (0..sheet.spots.len()).filter_map(|place| tag(sheet, place));
     let tags: Vec<Tag> = all.filter(|(own, _)| *own == rank).map(|(_, tag)| tag).collect();
@@ -210,7 +210,7 @@ pub(super) fn draw_tags(sheet: &mut Sheet<'_>, rank: Rank) {
             && word == trace.label_word(next.event)
             && !word.contains("{}")
     };
-    let mut wanted: Vec<(Spot, String, usize)> = Vec::new();
+    let mut wanted: Vec<(PlacedMark, String, usize)> = Vec::new();
     for series in tags.chunk_by(touches) {
         if series.len() < MIN_SERIES {
             wanted.extend(series.iter().map(|tag| (sheet.spots[tag.spot].clone(), tag.text.clone(), 1)));
@@ -223,7 +223,7 @@ pub(super) fn draw_tags(sheet: &mut Sheet<'_>, rank: Rank) {
         let text = format!("{} ×{}", fitted(sheet, &words.collect::<Vec<_>>().join(" ")), series.len());
         wanted.push((sheet.spots[series[series.len() / 2].spot].clone(), text, series.len()));
     }
-    let mut left_out: Vec<(Spot, usize)> = Vec::new();
+    let mut left_out: Vec<(PlacedMark, usize)> = Vec::new();
     for (spot, text, count) in wanted {
         let is_named = |light: &Spotlight| spot.events.iter().any(|event| light.named_events.contains(event));
         let is_named = sheet.staging.spotlight.as_ref().is_some_and(is_named);
@@ -247,7 +247,7 @@ pub(super) fn draw_tags(sheet: &mut Sheet<'_>, rank: Rank) {
 
 /// Labels messages that were held back or spent most of their time being processed, since both look like high
 /// latency. Returns the indices of their arrows.
-fn draw_delays(sheet: &mut Sheet<'_>) -> Vec<usize> {
+fn draw_delays(sheet: &mut PictureBuilder<'_>) -> Vec<usize> {
     let trace = sheet.source.trace;
     let delay = |(place, arrow): (usize, &Arrow)| {
         let is_plain = matches!(arrow.kind, ArrowKind::Arrived | ArrowKind::InFlight)
@@ -283,7 +283,7 @@ fn draw_delays(sheet: &mut Sheet<'_>) -> Vec<usize> {
 
 /// Returns the indices of the arrows whose message was overtaken by a later one with the same sender and
 /// receiver. Duplicates are ignored.
-fn overtaken(sheet: &Sheet<'_>) -> BTreeSet<usize> {
+fn overtaken(sheet: &PictureBuilder<'_>) -> BTreeSet<usize> {
     let trace = sheet.source.trace;
     let way = |(place, arrow): (usize, &Arrow)| {
         let (sent, received) = (arrow.sent?, arrow.received?);
@@ -309,7 +309,7 @@ fn overtaken(sheet: &Sheet<'_>) -> BTreeSet<usize> {
 
 /// Labels each block of merged events with its count. The `×` prefix distinguishes the count from a
 /// timestamp.
-fn draw_counts(sheet: &mut Sheet<'_>) {
+fn draw_counts(sheet: &mut PictureBuilder<'_>) {
     for place in 0..sheet.picture.blocks.len() {
         let block = &sheet.picture.blocks[place];
         let text = format!("×{}", block.events);
@@ -324,7 +324,7 @@ fn draw_counts(sheet: &mut Sheet<'_>) {
 }
 
 /// Returns whether an event's label merely repeats that of the message it sends or receives.
-fn is_word_of_message(sheet: &Sheet<'_>, event: EventId) -> bool {
+fn is_word_of_message(sheet: &PictureBuilder<'_>, event: EventId) -> bool {
     let trace = sheet.source.trace;
     let message =
         trace.message(event).filter(|_| matches!(trace.kind(event), EventKind::Send | EventKind::Receive));

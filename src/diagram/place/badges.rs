@@ -1,6 +1,6 @@
 //! Message badges: small discs whose symbol shows what a tap on the message does.
 
-use super::{FLAW, Field, Obstacle, Wish};
+use super::{FLAW, LabelPlacer, Obstacle, LabelRequest};
 use crate::hit::Hit;
 use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::written;
@@ -22,7 +22,7 @@ pub fn add_badges(drawing: &mut Drawing, all: Vec<(Hit, &str, &mut Rect)>) {
     if all.is_empty() {
         return;
     }
-    let mut field = Field::of(drawing);
+    let mut field = LabelPlacer::of(drawing);
     for (owner, _, area) in &all {
         field.add(Obstacle::Area(**area, FLAW / 2.0, Some(*owner)));
     }
@@ -44,7 +44,7 @@ pub fn add_badges(drawing: &mut Drawing, all: Vec<(Hit, &str, &mut Rect)>) {
         let places =
             Vec::from_iter(offsets.map(|(x, y)| area.middle().moved(x, y).inside((BADGE, BADGE), room)));
         // The badge is round, so its bounding square can be smaller than its diameter.
-        let wish = Wish { size: (14.0, 14.0), owner: Some(owner), arrows: &[owner], ..Wish::default() };
+        let wish = LabelRequest { size: (14.0, 14.0), owner: Some(owner), arrows: &[owner], ..LabelRequest::default() };
         let cost = |at: &Point| {
             let own = Rect::around(*at, wish.size);
             let stray = if has_chip { 0.0 } else { field.stray(own, &wish).min(FLAW) };
@@ -61,7 +61,7 @@ pub fn add_badges(drawing: &mut Drawing, all: Vec<(Hit, &str, &mut Rect)>) {
 /// Adds badges to moving messages, where a tap selects the nearest one. A message that overlaps another, or
 /// has no clear position for a badge, gets none.
 pub(crate) fn add_clear_badges(drawing: &mut Drawing, sign: &str, all: &[(Hit, Rect)]) {
-    let (mut field, room) = (Field::of(drawing), (drawing.width, drawing.height));
+    let (mut field, room) = (LabelPlacer::of(drawing), (drawing.width, drawing.height));
     for &(owner, area) in all {
         let has_chip = drawing.layers.iter().flatten().any(|it| it.hit == Some(owner) && it.class == "chip");
         if !has_chip || all.iter().any(|other| other.0 != owner && other.1.overlaps(area.grown(-6.0, -6.0))) {
@@ -70,7 +70,7 @@ pub(crate) fn add_clear_badges(drawing: &mut Drawing, sign: &str, all: &[(Hit, R
         let (x, y) = (area.width / 2.0, area.height / 2.0 + 6.0);
         let rim = [(6.0 - x, -y), (x - 6.0, -y), (6.0 - x, y)];
         let places = rim.map(|(x, y)| area.middle().moved(x, y).inside((BADGE + 4.0, BADGE), room));
-        let wish = Wish { size: (BADGE - 2.0, BADGE), owner: Some(owner), ..Wish::default() };
+        let wish = LabelRequest { size: (BADGE - 2.0, BADGE), owner: Some(owner), ..LabelRequest::default() };
         if let Some((at, _)) = field.best(&wish, &places).filter(|(_, cost)| *cost < FLAW) {
             field.block(at, BADGE / 2.0);
             drawing.layers.push(vec![badge(sign, at, Some(owner))]);

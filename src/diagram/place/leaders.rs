@@ -1,7 +1,7 @@
 //! Finds the nearest clear position for a label that does not fit beside its subject. A leader line then
 //! connects the two.
 
-use super::{DOUBT, FLAW, Field, Obstacle, Wish};
+use super::{DOUBT, FLAW, LabelPlacer, Obstacle, LabelRequest};
 use crate::shape::{Point, Rect};
 
 /// Spacing of the grid of candidate label positions, in pixels.
@@ -12,7 +12,7 @@ const MIN_LENGTH: f64 = 9.0;
 const CROSSING: f64 = 20.0;
 const PASSING: f64 = FLAW / 2.0;
 
-impl Field {
+impl LabelPlacer {
     /// Finds the cheapest position for a label that is connected by a leader line to one of the points in
     /// `feet`.
     ///
@@ -20,7 +20,7 @@ impl Field {
     /// `None` if nothing costs less than `limit`. `labels` are the boxes that the line should avoid.
     pub(crate) fn led(
         &self,
-        wish: &Wish<'_>,
+        wish: &LabelRequest<'_>,
         feet: &[Point],
         labels: &[Rect],
         limit: f64,
@@ -38,7 +38,7 @@ impl Field {
             (0..=((to - from) / GRID) as u32).map(move |nth| from + GRID * f64::from(nth))
         };
         // The label must avoid every arrow, including its own.
-        let wish = Wish { arrows: &[], ..*wish };
+        let wish = LabelRequest { arrows: &[], ..*wish };
         let (mut best, mut least) = (None, limit);
         for x in steps(reach.x.max(half.x + 2.5), reach.right().min(self.width - half.x)) {
             for y in steps(reach.y.max(half.y + 1.0), reach.bottom().min(self.height - half.y)) {

@@ -24,7 +24,7 @@ const TRUE: f64 = 0.25;
 const MIN_FLIGHT: f64 = 20_000.0;
 
 /// A request for space on the axis: start time, end time and relative amount of space.
-type Ask = (f64, f64, f64);
+type SpaceRequest = (f64, f64, f64);
 
 /// Computes a non-linear time scale that spreads out the events of `traces` within `window`, for the lanes of
 /// `view`. Returns `None` if there are too many events or none.
@@ -43,7 +43,7 @@ impl Spotlight {
     }
 }
 
-fn scale(mut asks: Vec<Ask>, window: Window) -> Option<Folds> {
+fn scale(mut asks: Vec<SpaceRequest>, window: Window) -> Option<Folds> {
     asks.retain(|&(from, to, _)| to > window.from && from < window.to && to - from >= MIN_FLIGHT);
     let ends =
         asks.iter().flat_map(|&(from, to, _)| [from, to]).filter(|at| (window.from..window.to).contains(at));
@@ -68,7 +68,7 @@ fn scale(mut asks: Vec<Ask>, window: Window) -> Option<Folds> {
     Some(Folds::stretched(instants.into_iter().zip(shares).map(knot)))
 }
 
-fn asks(trace: &Trace, view: &View) -> Vec<Ask> {
+fn asks(trace: &Trace, view: &View) -> Vec<SpaceRequest> {
     let lanes: Vec<NodeId> =
         if view.lanes.is_empty() { NodeId::first(trace.nodes()).collect() } else { view.lanes.clone() };
     let lane = |node: NodeId| lanes.iter().position(|lane| *lane == node);

@@ -4,7 +4,7 @@ use lightcone_engine::sim::Icon;
 use lightcone_words::say;
 
 use super::layout::WALL;
-use super::{Arrow, Layout, Parts, Sign, Stretch, labels};
+use super::{Arrow, Layout, KeyedFigures, Sign, Stretch, labels};
 use crate::draw::{burst, head};
 use crate::lanes;
 use crate::lettered::lane_tone;
@@ -19,10 +19,10 @@ pub(super) const RULER: f64 = 18.0;
 
 impl Layout {
     /// Draws the diagram as keyed figures that can be animated.
-    pub fn draw(&self) -> Parts {
+    pub fn draw(&self) -> KeyedFigures {
         let timetable = &self.timetable;
         let mut parts =
-            Parts { empty: self.lanes.drawing(self.size.0, &timetable.title), figures: Vec::new() };
+            KeyedFigures { empty: self.lanes.drawing(self.size.0, &timetable.title), figures: Vec::new() };
         for (tone, events) in &timetable.cones {
             self.cone(*tone, events).into_iter().for_each(|cone| parts.add(tone.class(), cone));
         }
@@ -167,7 +167,7 @@ impl Layout {
 
     /// Draws a message's arrow. Until the message arrives, the arrow is dashed and a marker shows its
     /// position.
-    fn arrow(&self, arrow: &Arrow, parts: &mut Parts) {
+    fn arrow(&self, arrow: &Arrow, parts: &mut KeyedFigures) {
         let (mut course, now, is_draft) = (self.course(arrow), self.timetable.now, arrow.sent.1.is_none());
         let (end, mut line) = (course[5], Style::line(arrow.tone, arrow.width));
         let is_over = is_draft
@@ -231,7 +231,7 @@ impl Layout {
     }
 
     /// Draws the debris and the satellite that it hits or misses.
-    fn outcome(&self, parts: &mut Parts) {
+    fn outcome(&self, parts: &mut KeyedFigures) {
         let timetable = &self.timetable;
         let (place, words, font) = self.outcome_boxes();
         let (at, side, is_over) = (place.middle(), place.height, self.is_shown(Some(timetable.impact)));

@@ -1,9 +1,9 @@
 //! Places the labels of the debris scene's diagram beside their subjects, avoiding arrows where possible.
 
 use super::draw::RULER;
-use super::{Arrow, Label, Layout, Parts};
+use super::{Arrow, Label, Layout, KeyedFigures};
 use crate::lettered::obstacles::ring;
-use crate::place::{FLAW, Field, Obstacle, Wish};
+use crate::place::{FLAW, LabelPlacer, Obstacle, LabelRequest};
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::{centred, written};
 use crate::theme::Tone;
@@ -15,15 +15,15 @@ const MAX_LEADER: f64 = 130.0;
 
 struct Placer<'a> {
     layout: &'a Layout,
-    field: Field,
+    field: LabelPlacer,
     /// The boxes of the timestamps and of the labels placed so far.
     boxes: Vec<Rect>,
-    parts: &'a mut Parts,
+    parts: &'a mut KeyedFigures,
 }
 
 /// Places and draws all labels. Fault labels take priority over plain ones, which are omitted if they would
 /// touch an arrow.
-pub(super) fn draw(layout: &Layout, parts: &mut Parts) {
+pub(super) fn draw(layout: &Layout, parts: &mut KeyedFigures) {
     let timetable = &layout.timetable;
     let boxes = layout.stamps.iter().flatten().copied().collect();
     let mut placer = Placer { layout, field: obstacles(layout), boxes, parts };
@@ -53,7 +53,7 @@ fn is_plain(label: &Label) -> bool {
 }
 
 /// Returns a map of everything that timestamps and labels must not cover.
-pub(super) fn obstacles(layout: &Layout) -> Field {
+pub(super) fn obstacles(layout: &Layout) -> LabelPlacer {
     let (timetable, (width, height)) = (&layout.timetable, layout.size);
     let (satellite, words, _) = layout.outcome_boxes();
     let names = Rect::new(0.0, layout.lanes.first - 14.0, layout.ends.0 - 3.0, 3.0 * layout.lanes.gap + 40.0);
@@ -65,7 +65,7 @@ pub(super) fn obstacles(layout: &Layout) -> Field {
         boxes.push(Rect::around(layout.dot(event), (dot, dot)));
     }
     boxes.extend(timetable.walls.iter().map(|wall| layout.wall(wall)));
-    let mut field = Field::new(width, height - RULER);
+    let mut field = LabelPlacer::new(width, height - RULER);
     boxes.into_iter().for_each(|area| field.fill(area.grown(0.5, 2.0)));
     // A lane counts as an arrow: nothing covers it, and a leader avoids it.
     for y in (0..layout.lanes.count).map(|lane| layout.lanes.across(lane)) {
@@ -131,7 +131,7 @@ impl Placer<'_> {
             };
             self.field.has_room(*rect)
                 && !(0..self.layout.lanes.count).any(is_beyond)
-                && self.field.covered(rect.grown(2.5, 1.5), &Wish::default()) < FLAW
+                && self.field.covered(rect.grown(2.5, 1.5), &LabelRequest::default()) < FLAW
         };
         let is_in_sight =
             |rect: &Rect, at: Point| self.boxes.iter().all(|it| it.crossing(at, rect.nearest(at)).is_none());
@@ -153,7 +153,7 @@ impl Placer<'_> {
         let whole = self.clear(anchors, size, distances).or_else(|| {
             let limit = if is_plain(label) || key.is_empty() { 0.0 } else { MAX_LEADER };
             let (at, foot, _) =
-                self.field.led(&Wish { size, ..Wish::default() }, anchors, &self.boxes, limit)?;
+                self.field.led(&LabelRequest { size, ..LabelRequest::default() }, anchors, &self.boxes, limit)?;
             Some((Rect::around(at, size), foot))
         });
         let Some((rect, anchor)) =

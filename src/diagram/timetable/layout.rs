@@ -1,6 +1,6 @@
 //! Positions the events, arrows and walls of the debris scene's diagram, and hit-tests them.
 
-use super::{Arrow, Moment, Stretch, Timetable};
+use super::{Arrow, Moment, Stretch, DebrisDiagram};
 use crate::lanes::Lanes;
 use crate::shape::{Point, Rect};
 
@@ -46,7 +46,7 @@ pub struct Spot {
 /// The debris scene's diagram, laid out for a given size.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Layout {
-    pub(super) timetable: Timetable,
+    pub(super) timetable: DebrisDiagram,
     pub(super) size: (f64, f64),
     pub(super) lanes: Lanes,
     pub(super) is_compact: bool,
@@ -58,7 +58,7 @@ pub struct Layout {
     pub(super) stamps: Vec<Option<Rect>>,
 }
 
-impl Timetable {
+impl DebrisDiagram {
     /// Lays out the diagram for the given width and height in pixels.
     pub fn lay_out(self, (width, height): (f64, f64)) -> Layout {
         let size = (width.max(280.0), height.max(220.0));
@@ -101,7 +101,7 @@ impl Layout {
     /// Returns each event's x coordinate, with crowded events pushed apart in the direction away from the
     /// impact. Any point to the right of a crowd's last marker is then really later.
     fn spread(&self) -> Vec<f64> {
-        let Timetable { events, arrows, impact, .. } = &self.timetable;
+        let DebrisDiagram { events, arrows, impact, .. } = &self.timetable;
         let mut columns = Vec::from_iter(events.iter().map(|dot| self.x(dot.at)));
         let step = if self.is_compact { 10.0 } else { 16.0 };
         // The minimum distance between two events, or `None` if they are unconstrained.

@@ -5,12 +5,12 @@ use crate::shape::{Drawing, Figure, Point, Shape};
 /// A picture as a list of keyed figures, from back to front. Figures with the same key in two pictures
 /// represent the same element.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Parts {
+pub struct KeyedFigures {
     pub(super) empty: Drawing,
     pub(super) figures: Vec<(String, Figure)>,
 }
 
-impl Parts {
+impl KeyedFigures {
     pub(super) fn add(&mut self, key: &str, figure: Figure) {
         self.figures.push((format!("{}/{}/{key}", figure.class, figure.kind), figure));
     }

@@ -1,9 +1,9 @@
 //! Event timestamps in the debris scene's diagram. They are narrower than on the main stage, so that twelve
 //! vector timestamps fit on a phone.
 
-use super::{Layout, Parts, labels};
+use super::{Layout, KeyedFigures, labels};
 use crate::lettered::lane_tone;
-use crate::place::{FLAW, Wish};
+use crate::place::{FLAW, LabelRequest};
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style, cells};
 use crate::stage::chip::{centred, hollow, written};
 use crate::theme::{Colour, Tone};
@@ -31,7 +31,7 @@ impl Layout {
             let places = shifts
                 .map(|x| [-y, y].map(|y| at.moved(x, y).inside((size.0 + 5.0, size.1), self.size)))
                 .concat();
-            let wish = Wish { size, ..Wish::default() };
+            let wish = LabelRequest { size, ..LabelRequest::default() };
             let (near, cost) = field.best(&wish, &places).unwrap_or((places[0], f64::INFINITY));
             let others = Vec::from_iter(boxes.iter().flatten().copied());
             let led = if cost < FLAW { None } else { field.led(&wish, &[at], &others, cost) };
@@ -44,7 +44,7 @@ impl Layout {
 
     /// Draws the timestamps of the events so far. Each component of a vector has the same colour as its
     /// lane's name.
-    pub(super) fn draw_stamps(&self, parts: &mut Parts) {
+    pub(super) fn draw_stamps(&self, parts: &mut KeyedFigures) {
         for (event, dot) in self.timetable.events.iter().enumerate().take(self.timetable.shown) {
             let (Some((text, tone)), Some(rect)) = (&dot.stamp, self.stamps[event]) else { continue };
             let mut figure = Figure::new("stamp", "", *tone)

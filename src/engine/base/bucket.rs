@@ -68,13 +68,13 @@ mod tests {
 
     /// An independent oracle for the token bucket: the generic cell rate algorithm in its virtual scheduling
     /// form (ITU-T I.371, annex A). It tracks when the next cell is due and how early it may arrive.
-    struct Cells {
+    struct CellRateOracle {
         due: i128,
         apart: i128,
         early: i128,
     }
 
-    impl Cells {
+    impl CellRateOracle {
         fn conforms(&mut self, at: u64) -> bool {
             let at = i128::from(at);
             let conforms = at >= self.due - self.early;
@@ -95,7 +95,7 @@ mod tests {
             let rate = [1, 10, 125, 1_000, 500_000][draw.below(5) as usize];
             let burst = draw.between(1, 20);
             let apart = i128::from(TOKEN / rate);
-            let mut cells = Cells { due: 0, apart, early: i128::from(burst - 1) * apart };
+            let mut cells = CellRateOracle { due: 0, apart, early: i128::from(burst - 1) * apart };
             let mut bucket = TokenBucket::full(burst as u32);
             let mut at = 0;
             for _ in 0..300 {

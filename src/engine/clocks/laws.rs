@@ -286,9 +286,9 @@ proptest! {
 
 /// A deliberately broken hybrid clock. It uses `>=` instead of `>`, and so also resets its counter when the
 /// wall clock equals the timestamp's wall part.
-struct Careless(HybridStamp);
+struct EarlyResetHybrid(HybridStamp);
 
-impl LogicalClock for Careless {
+impl LogicalClock for EarlyResetHybrid {
     type Stamp = HybridStamp;
 
     fn new(_node: NodeId, _nodes: usize) -> Self {
@@ -318,7 +318,7 @@ fn is_caught(check: impl Fn(&Run) -> Result<(), TestCaseError>) -> bool {
 fn broken_clocks_are_caught_and_sound_ones_are_not() {
     assert!(is_caught(causes_come_first::<Deaf>));
     assert!(is_caught(causes_exactly::<Gullible>));
-    assert!(is_caught(hybrid_law::<Careless>));
+    assert!(is_caught(hybrid_law::<EarlyResetHybrid>));
     assert!(is_caught(causes_exactly::<Lamport>), "a scalar can't tell concurrency");
     assert!(!is_caught(causes_come_first::<Lamport>));
     assert!(!is_caught(causes_exactly::<Vector>));

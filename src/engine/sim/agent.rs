@@ -58,7 +58,7 @@ impl Overheard<'_> {
 /// A record of an intercepted message and the link it was on. `bytes` is `None` if the payload is unchanged
 /// since sending.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Tapped {
+pub(crate) struct Interception {
     pub(crate) message: MessageId,
     pub(crate) link: LinkId,
     pub(crate) number: u64,
@@ -67,7 +67,7 @@ pub(crate) struct Tapped {
 
 /// The claimed sender, entry node and receiver of a spoofed message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Pose {
+pub(crate) struct SpoofedRoute {
     pub(crate) as_node: NodeId,
     pub(crate) at: NodeId,
     pub(crate) to: NodeId,

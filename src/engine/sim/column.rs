@@ -124,7 +124,7 @@ impl<T: Copy + Default> Column<T> {
 
 /// An arena of byte strings. Each string lies within a single chunk, so it can be borrowed as a slice.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Bytes {
+pub(crate) struct ByteArena {
     chunks: Vec<Vec<u8>>,
 }
 
@@ -141,7 +141,7 @@ impl BytesAt {
 /// The chunk size of the byte arena, 64 KiB. Longer byte strings get a chunk of their own.
 const BYTES_CHUNK: usize = 1 << 16;
 
-impl Bytes {
+impl ByteArena {
     /// Appends a copy of `bytes` and returns its position.
     #[inline]
     pub(crate) fn push(&mut self, bytes: &[u8]) -> BytesAt {
@@ -210,7 +210,7 @@ mod tests {
 
     #[test]
     fn byte_strings_stay_contiguous_and_can_be_truncated() {
-        let mut bytes = Bytes::default();
+        let mut bytes = ByteArena::default();
         let runs: Vec<Vec<u8>> = (0..2_000_u32).map(|n| vec![n as u8; (n % 97) as usize]).collect();
         let places: Vec<BytesAt> = runs.iter().map(|run| bytes.push(run)).collect();
         assert!(runs.iter().zip(&places).all(|(run, &at)| bytes.get(at, run.len()) == run));
@@ -222,7 +222,7 @@ mod tests {
 
     #[test]
     fn oversized_byte_string_gets_its_own_chunk() {
-        let mut bytes = Bytes::default();
+        let mut bytes = ByteArena::default();
         bytes.push(&[1; 10]);
         let large = vec![7; 3 * BYTES_CHUNK];
         let at = bytes.push(&large);

@@ -9,11 +9,11 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use super::Codec;
-use super::agent::{Pose, Posing};
-use super::note::{Call, NoteKind, Remark};
+use super::agent::{SpoofedRoute, Posing};
+use super::note::{Call, NoteKind, NoteCommand};
 use super::packet::Class;
 use super::tape::MessageRef;
-use super::tape::planned::{Disruption, Planned, in_force};
+use super::tape::planned::{PlannedFaultKind, PlannedFault, in_force};
 use super::word::{Label, Word};
 use crate::base::{Cause, Chance, Draw, Duration, MonotonicReading, NodeId, TrueTime, WallReading};
 use crate::clocks::Oscillator;
@@ -49,14 +49,14 @@ pub struct Received(pub(crate) Option<MessageRef>);
 /// A program's interface to its node during one turn: clocks, disk, timers and the network.
 pub struct Context<'a> {
     pub(crate) me: NodeId,
-    pub(crate) local: Local<'a>,
+    pub(crate) local: LocalClock<'a>,
     pub(crate) disk: &'a BTreeMap<Word, Vec<u8>>,
     pub(crate) codec: Codec,
     pub(crate) version: u16,
     pub(crate) draws: &'a mut u64,
     pub(crate) calls: &'a mut u32,
     pub(crate) chance: Chance,
-    pub(crate) treason: &'a [Planned],
+    pub(crate) treason: &'a [PlannedFault],
     pub(crate) outbox: &'a mut Outbox,
 }
 
@@ -92,7 +92,7 @@ impl Context<'_> {
     /// Returns the planned Byzantine behaviours that are active in this turn, in the order in which they were
     /// recorded.
     #[doc(hidden)]
-    pub fn treason(&self) -> impl Iterator<Item = &Disruption> {
+    pub fn treason(&self) -> impl Iterator<Item = &PlannedFaultKind> {
         in_force(self.treason, self.local.at)
     }
 
@@ -181,7 +181,7 @@ impl Context<'_> {
         let start = self.outbox.bytes.len() as u32;
         self.outbox.bytes.extend_from_slice(posing.bytes);
         let end = self.outbox.bytes.len() as u32;
-        let pose = Pose { as_node: posing.as_node, at: posing.at, to: posing.to };
+        let pose = SpoofedRoute { as_node: posing.as_node, at: posing.at, to: posing.to };
         self.outbox.commands.push(Command::Pose { pose, label: posing.label.0.clone(), start, end });
     }
 
@@ -265,24 +265,24 @@ impl Context<'_> {
     /// Like [`Self::believe`] and [`Self::call`], this records a note rather than an event, and does not
     /// affect the run.
     pub fn begin(&mut self, words: impl Into<Word>, number: impl Into<Option<u32>>) {
-        self.remark(Remark::Begin(NoteKind::Stretch, Label { word: words.into(), number: number.into() }));
+        self.remark(NoteCommand::Begin(NoteKind::Stretch, Label { word: words.into(), number: number.into() }));
     }
 
     /// Ends a span started by [`Self::begin`]. If `number` is `None`, ends all spans labelled `words`.
     pub fn end(&mut self, words: impl Into<Word>, number: impl Into<Option<u32>>) {
-        self.remark(Remark::End(NoteKind::Stretch, Label { word: words.into(), number: number.into() }));
+        self.remark(NoteCommand::End(NoteKind::Stretch, Label { word: words.into(), number: number.into() }));
     }
 
     /// Records that the node now holds a belief, which may be false: `cx.believe("leader is", 2)`. The belief
     /// lasts until [`Self::doubt`] or a crash.
     pub fn believe(&mut self, words: impl Into<Word>, number: impl Into<Option<u32>>) {
-        self.remark(Remark::Begin(NoteKind::Belief, Label { word: words.into(), number: number.into() }));
+        self.remark(NoteCommand::Begin(NoteKind::Belief, Label { word: words.into(), number: number.into() }));
     }
 
     /// Records that the node no longer holds a belief. If `number` is `None`, ends all beliefs labelled
     /// `words`.
     pub fn doubt(&mut self, words: impl Into<Word>, number: impl Into<Option<u32>>) {
-        self.remark(Remark::End(NoteKind::Belief, Label { word: words.into(), number: number.into() }));
+        self.remark(NoteCommand::End(NoteKind::Belief, Label { word: words.into(), number: number.into() }));
     }
 
     /// Records the start of a client operation on `key`, and returns a handle for [`Self::answer`].
@@ -305,13 +305,13 @@ impl Context<'_> {
         debug_assert!(kind.is_operation(), "`kind` must be an operation, such as a read or a write");
         let call = Call { nth: *self.calls };
         *self.calls += 1;
-        self.remark(Remark::Call(call, kind, Label { word: key.into(), number: value.into() }));
+        self.remark(NoteCommand::Call(call, kind, Label { word: key.into(), number: value.into() }));
         call
     }
 
     /// Records that a client operation completed. For a read, `value` is the result.
     pub fn answer(&mut self, call: Call, value: impl Into<Option<u32>>) {
-        self.remark(Remark::Answer(call, value.into()));
+        self.remark(NoteCommand::Answer(call, value.into()));
     }
 
     /// Records the start of a compare-and-swap operation, like [`Self::call`].
@@ -319,17 +319,17 @@ impl Context<'_> {
     pub fn call_swap(&mut self, key: impl Into<Word>, old: u64, new: u64) -> Call {
         let call = Call { nth: *self.calls };
         *self.calls += 1;
-        self.remark(Remark::Swap(call, key.into(), Box::new([old, new])));
+        self.remark(NoteCommand::Swap(call, key.into(), Box::new([old, new])));
         call
     }
 
     /// Records that a client operation failed without taking effect.
     #[doc(hidden)]
     pub fn refused(&mut self, call: Call) {
-        self.remark(Remark::Refuse(call));
+        self.remark(NoteCommand::Refuse(call));
     }
 
-    fn remark(&mut self, remark: Remark) {
+    fn remark(&mut self, remark: NoteCommand) {
         self.outbox.commands.push(Command::Remark(remark));
     }
 
@@ -360,11 +360,11 @@ pub(crate) enum Command {
     /// Records an irrevocable decision, optionally linked to a received message.
     Decide(Label, Option<MessageRef>),
     /// Sends the range `start..end` of the outbox's bytes with a spoofed sender.
-    Pose { pose: Pose, label: Label, start: u32, end: u32 },
+    Pose { pose: SpoofedRoute, label: Label, start: u32, end: u32 },
     /// Writes the range `start..end` of the outbox's bytes to the node's log.
     Log { start: u32, end: u32 },
     /// Records a span, belief or client operation in the trace.
-    Remark(Remark),
+    Remark(NoteCommand),
 }
 
 /// The commands that a program issued in one turn, with their payloads. Reused between turns to avoid
@@ -410,7 +410,7 @@ impl Outbox {
 
 /// A node's clock together with the true time of the current turn. Programs see only the resulting readings.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Local<'a> {
+pub(crate) struct LocalClock<'a> {
     pub(crate) clock: &'a Oscillator,
     pub(crate) at: TrueTime,
 }

@@ -29,7 +29,7 @@ use lightcone_words::say;
 use super::context::Outbox;
 use super::effects::Effects;
 use super::network::Network;
-use super::node::Given;
+use super::node::TurnInput;
 use super::queue::Queue;
 use super::tape::{Act, Action, Tape};
 use super::trace::Trace;
@@ -40,7 +40,7 @@ pub use cards::NodeCard;
 pub use digest::StateDigest;
 pub use setup::{Ended, FaultSetting, Limits, Setup, Turn};
 pub(super) use state::Snapshot;
-use state::{FaultState, Front, Pending, State};
+use state::{FaultState, ForcedTurn, Pending, State};
 
 /// A simulation run: its setup, its current state and its trace so far.
 #[derive(Clone)]
@@ -148,7 +148,7 @@ impl Engine {
             }
         }
         for node in NodeId::first(self.setup.nodes.len()) {
-            self.give(node, &Given::Start);
+            self.give(node, &TurnInput::Start);
         }
     }
 

@@ -8,8 +8,8 @@ use std::sync::Arc;
 use super::codec::Codec;
 use super::context::{Command, Outbox, TimerId};
 use super::engine::Setup;
-use super::network::{Network, Wall};
-use super::node::{Given, Node, NodeStatus};
+use super::network::{Network, BarrierScope};
+use super::node::{TurnInput, Node, NodeStatus};
 use super::program::{Incoming, Order, Program};
 use super::script::ScriptStep;
 use super::tape::Act;
@@ -68,12 +68,12 @@ impl IsolatedNode {
 
     /// Runs the program's start handler, and returns the result.
     pub fn start(&self) -> Turn {
-        self.take(&Given::Start)
+        self.take(&TurnInput::Start)
     }
 
     /// Delivers a message, and returns the result. A crashed node ignores the message.
     pub fn message(&self, message: &Sent) -> Turn {
-        self.take(&Given::Message(message.from, &Incoming::new(&message.payload, message.codec)))
+        self.take(&TurnInput::Message(message.from, &Incoming::new(&message.payload, message.codec)))
     }
 
     /// Returns whether `message` is obsolete, so that receiving it now or later would change and send
@@ -106,12 +106,12 @@ impl IsolatedNode {
     pub fn timer(&self, place: usize) -> Turn {
         let mut node = self.clone();
         let timer = node.node.timers.remove(place);
-        node.take(&Given::Timer(&timer.id))
+        node.take(&TurnInput::Timer(&timer.id))
     }
 
     /// Delivers a command from outside the network, and returns the result.
     pub fn order(&self, order: &Order) -> Turn {
-        self.take(&Given::Order(order))
+        self.take(&TurnInput::Order(order))
     }
 
     /// Returns the node after a crash, which loses its program state and timers but keeps its disk.
@@ -172,7 +172,7 @@ impl IsolatedNode {
         bytes
     }
 
-    fn take(&self, given: &Given<'_>) -> Turn {
+    fn take(&self, given: &TurnInput<'_>) -> Turn {
         let (mut next, mut outbox, mut sent) = (self.clone(), Outbox::default(), Vec::new());
         // Random numbers must depend only on the state and the input, and not on the path to that state.
         next.node.draws = 0;
@@ -224,10 +224,10 @@ impl Setup {
         for step in steps {
             let ScriptStep::Act(act) = step else { continue };
             match act {
-                Act::Cut { from, to, one_way } => network.raise(Wall::Link(*from, *to), *one_way),
-                Act::Partition { group, one_way } => network.raise(Wall::Group(group.clone()), *one_way),
-                Act::Heal { from, to } => network.barriers.retain(|it| it.what != Wall::Link(*from, *to)),
-                Act::Join { group } => network.barriers.retain(|it| it.what != Wall::Group(group.clone())),
+                Act::Cut { from, to, one_way } => network.raise(BarrierScope::Link(*from, *to), *one_way),
+                Act::Partition { group, one_way } => network.raise(BarrierScope::Group(group.clone()), *one_way),
+                Act::Heal { from, to } => network.barriers.retain(|it| it.what != BarrierScope::Link(*from, *to)),
+                Act::Join { group } => network.barriers.retain(|it| it.what != BarrierScope::Group(group.clone())),
                 _ => {}
             }
         }

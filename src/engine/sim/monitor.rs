@@ -8,7 +8,7 @@ use serde::de::DeserializeOwned;
 use super::Codec;
 use super::node::Node;
 use super::program::Program;
-use super::tape::planned::{Disruption, in_force};
+use super::tape::planned::{PlannedFaultKind, in_force};
 use super::tape::{Act, Action};
 use super::trace::Trace;
 use crate::base::{NodeId, TrueTime};
@@ -83,7 +83,7 @@ impl<'a> Observed<'a> {
     /// Returns the planned Byzantine behaviours that are active now, like
     /// [`Context::treason`](super::Context::treason).
     #[doc(hidden)]
-    pub fn treason(&self) -> impl Iterator<Item = &'a Disruption> {
+    pub fn treason(&self) -> impl Iterator<Item = &'a PlannedFaultKind> {
         in_force(self.nodes.first().map_or(&[], |node| &node.treason), self.now)
     }
 

@@ -13,13 +13,13 @@ mod packets;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-pub(crate) use barriers::{Barrier, Wall};
+pub(crate) use barriers::{Barrier, BarrierScope};
 pub use packets::{Choice, InFlight};
 
-use super::agent::Tapped;
+use super::agent::Interception;
 use super::codec::{FRAME_BYTES, checksum};
 use super::effects::Effects;
-use super::packet::{FateEntry, FateUnit, Flipped, Held, Outcome, Packet, Part};
+use super::packet::{FateEntry, FateUnit, AlteredFrame, Held, Outcome, Packet, Fragment};
 use super::topology::{Link, Routes, Topology};
 use crate::base::{Duration, MessageId, NodeId, Sort, TrueTime};
 
@@ -48,13 +48,13 @@ pub(crate) trait NetworkContext {
     ///
     /// Stops after the first fault whose [`Effects`] must be applied immediately, and returns that fault's
     /// catalogue index. Returns `None` once the packet has passed all faults.
-    fn offer(&mut self, hopping: &mut Hopping, link: &Link) -> Option<u16>;
+    fn offer(&mut self, hopping: &mut PendingHop, link: &Link) -> Option<u16>;
     /// Returns the pending effects from the last call to `offer`, which the caller must apply and clear.
     fn effects(&mut self) -> &mut Effects;
     /// Returns the ID of the fault with the index `slot`.
     fn fault(&self, slot: u16) -> &'static str;
     /// Passes an intercepted packet to the agent of the fault with the index `slot`.
-    fn overhear(&mut self, slot: u16, tapped: Tapped);
+    fn overhear(&mut self, slot: u16, tapped: Interception);
     /// Returns the sequence number that the next entry in the event queue will get.
     fn next_seq(&self) -> u64;
     /// Schedules the packet with the given index to reach its next node at the time `at`.
@@ -74,7 +74,7 @@ pub(crate) struct Network {
     free: Vec<u32>,
     pub(crate) barriers: Vec<Barrier>,
     /// The fragments awaiting reassembly, keyed by message and copy number.
-    pub(crate) piles: BTreeMap<(MessageId, u16), Pile>,
+    pub(crate) piles: BTreeMap<(MessageId, u16), ReassemblyBuffer>,
     /// The number of messages sent between each pair of nodes, indexed by `from * nodes + to`.
     sent: Vec<u32>,
     nodes: usize,
@@ -84,12 +84,12 @@ pub(crate) struct Network {
     first_exempt: NodeId,
     /// A stack of the current packet's duplicates and fragments that have yet to pass the faults. Empty
     /// between hops.
-    copies: Vec<Hopping>,
+    copies: Vec<PendingHop>,
 }
 
 /// A packet that is about to enter a link, with its progress through the faults.
 #[derive(Clone, Debug)]
-pub(crate) struct Hopping {
+pub(crate) struct PendingHop {
     pub(crate) packet: Packet,
     /// The position of the packet's next fault in the processing order.
     pub(crate) place: usize,
@@ -98,7 +98,7 @@ pub(crate) struct Hopping {
 }
 
 /// The decision of the faults about a packet: forward, hold or drop it.
-enum Onward {
+enum HopDecision {
     /// The packet is forwarded.
     Goes,
     /// The packet is held by the fault with this index.
@@ -114,12 +114,12 @@ pub(crate) struct Delivery {
     pub(crate) to: NodeId,
     pub(crate) copy: u16,
     /// The altered payload, or `None` if the message arrived as sent.
-    pub(crate) flipped: Option<Box<Flipped>>,
+    pub(crate) flipped: Option<Box<AlteredFrame>>,
 }
 
 /// A reassembly buffer: the fragments of one packet that have reached the receiver.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Pile {
+pub(crate) struct ReassemblyBuffer {
     /// The deadline for the missing fragments.
     pub(crate) due: TrueTime,
     /// The fragments received so far, in order of arrival.
@@ -169,10 +169,10 @@ impl Network {
             return self.launch(packet, run);
         }
         let late = if place == 0 && packet.hops == 0 { run.lateness(&packet) } else { 0 };
-        let mut hopping = Hopping { packet, place, delay: delay.saturating_add(late) };
+        let mut hopping = PendingHop { packet, place, delay: delay.saturating_add(late) };
         loop {
             match self.pass_faults(&mut hopping, &link, run) {
-                Onward::Goes => {
+                HopDecision::Goes => {
                     hopping.packet.at = run.now() + Duration(hopping.delay);
                     if self.is_fifo {
                         self.keep_in_order(&mut hopping.packet, run);
@@ -180,12 +180,12 @@ impl Network {
                     hopping.packet.hops += 1;
                     self.launch(hopping.packet, run);
                 }
-                Onward::Stays(slot) => {
+                HopDecision::Stays(slot) => {
                     let held = Box::new(Held { slot, delay: hopping.delay });
                     // No queue entry has this sequence number, so a stale entry cannot release the packet.
                     self.insert(Packet { held: Some(held), seq: u64::MAX, ..hopping.packet });
                 }
-                Onward::Ends => {}
+                HopDecision::Ends => {}
             }
             match self.copies.pop() {
                 Some(copy) => hopping = copy,
@@ -208,20 +208,20 @@ impl Network {
 
     /// Passes a packet through its remaining faults, and returns whether it is forwarded, held or dropped.
     #[inline(always)]
-    fn pass_faults(&mut self, hopping: &mut Hopping, link: &Link, run: &mut impl NetworkContext) -> Onward {
+    fn pass_faults(&mut self, hopping: &mut PendingHop, link: &Link, run: &mut impl NetworkContext) -> HopDecision {
         while let Some(slot) = run.offer(hopping, link) {
             match self.apply(hopping, slot, run) {
-                Onward::Goes => {}
+                HopDecision::Goes => {}
                 onward => return onward,
             }
         }
-        Onward::Goes
+        HopDecision::Goes
     }
 
     /// Applies a fault's pending effects to a packet. Not inlined, because few packets need it and the
     /// caller's loop should stay short.
     #[inline(never)]
-    fn apply(&mut self, hopping: &mut Hopping, slot: u16, run: &mut impl NetworkContext) -> Onward {
+    fn apply(&mut self, hopping: &mut PendingHop, slot: u16, run: &mut impl NetworkContext) -> HopDecision {
         let mut effects = std::mem::take(run.effects());
         self.suffer(hopping, slot, &effects, run);
         let is_refused = effects.split.is_some_and(|mtu| !self.split(hopping, run.fault(slot), mtu, run));
@@ -229,20 +229,20 @@ impl Network {
         effects.clear();
         *run.effects() = effects;
         match (is_lost, is_held) {
-            (true, _) => Onward::Ends,
-            (false, true) => Onward::Stays(slot),
-            (false, false) => Onward::Goes,
+            (true, _) => HopDecision::Ends,
+            (false, true) => HopDecision::Stays(slot),
+            (false, false) => HopDecision::Goes,
         }
     }
 
     /// Applies the effects that intercept, modify or duplicate a packet.
-    fn suffer(&mut self, hopping: &mut Hopping, slot: u16, effects: &Effects, run: &mut impl NetworkContext) {
+    fn suffer(&mut self, hopping: &mut PendingHop, slot: u16, effects: &Effects, run: &mut impl NetworkContext) {
         let (by, now, message) = (run.fault(slot), run.now(), hopping.packet.message);
         for &number in &effects.overheard {
             if let Some(link) = hopping.packet.link {
                 let is_as_sent = hopping.packet.flipped.is_none() && hopping.packet.part.is_none();
                 let bytes = (!is_as_sent).then(|| hopping.packet.carries(run.sent(message)).to_vec());
-                run.overhear(slot, Tapped { message, link, number, bytes });
+                run.overhear(slot, Interception { message, link, number, bytes });
             }
         }
         if let Some(payload) = &effects.payload {
@@ -268,7 +268,7 @@ impl Network {
     /// again independently. As in IP (RFC 791, section 3.2), intermediate nodes do not reassemble them.
     fn split(
         &mut self,
-        hopping: &mut Hopping,
+        hopping: &mut PendingHop,
         by: &'static str,
         mtu: usize,
         run: &mut impl NetworkContext,
@@ -291,7 +291,7 @@ impl Network {
         let part = |nth: usize| {
             let start = range.start + nth * room;
             let end = range.end.min(start + room);
-            Some(Box::new(Part { whole, start: start as u32, end: end as u32, total, by }))
+            Some(Box::new(Fragment { whole, start: start as u32, end: end as u32, total, by }))
         };
         let first_copy = run.next_copy(packet.message);
         hopping.packet.part = part(0);
@@ -358,7 +358,7 @@ impl Network {
         let (key, due) = ((packet.message, part.whole), run.now() + PATIENCE);
         let pile = self.piles.entry(key).or_insert_with(|| {
             run.schedule_patience(due, key);
-            Pile { due, parts: Vec::new() }
+            ReassemblyBuffer { due, parts: Vec::new() }
         });
         pile.parts.push(packet);
         if !pile.is_complete(part.total as usize) {
@@ -375,7 +375,7 @@ impl Network {
         }
         // Checksums, where enabled, were already verified for each fragment.
         let flipped = (payload != sent)
-            .then(|| Box::new(Flipped { checksum: checksum(&payload), payload, checked: false, by }));
+            .then(|| Box::new(AlteredFrame { checksum: checksum(&payload), payload, checked: false, by }));
         // The first fragment counts as the delivered packet, and the others as merged into it.
         for packet in &pile.parts[1..] {
             run.sign(packet.fate_at_node(run.now(), packet.split_by(), "joined", Outcome::Joined));
@@ -393,7 +393,7 @@ impl Network {
 
     /// Discards the fragments that a crashed node was reassembling.
     pub(crate) fn forget_parts(&mut self, node: NodeId, run: &mut impl NetworkContext) {
-        let is_its = |pile: &Pile| pile.parts.first().is_some_and(|packet| packet.to == node);
+        let is_its = |pile: &ReassemblyBuffer| pile.parts.first().is_some_and(|packet| packet.to == node);
         let keys: Vec<_> = self.piles.iter().filter(|(_, pile)| is_its(pile)).map(|(key, _)| *key).collect();
         for packet in keys.iter().filter_map(|key| self.piles.remove(key)).flat_map(|pile| pile.parts) {
             run.sign(packet.fate_at_node(run.now(), "crash", "node down", Outcome::Lost));
@@ -401,7 +401,7 @@ impl Network {
     }
 }
 
-impl Pile {
+impl ReassemblyBuffer {
     /// Returns whether the fragments cover a whole payload of `length` bytes.
     fn is_complete(&self, length: usize) -> bool {
         let mut ranges: Vec<_> = self.parts.iter().map(|packet| packet.range(length)).collect();

@@ -7,11 +7,11 @@ use std::collections::{BTreeMap, VecDeque};
 use serde::Serialize;
 
 use super::Codec;
-use super::agent::{Overheard, Tapped};
-use super::context::{Context, Local, Outbox, TimerId};
-use super::packet::Flipped;
+use super::agent::{Overheard, Interception};
+use super::context::{Context, LocalClock, Outbox, TimerId};
+use super::packet::AlteredFrame;
 use super::program::{Incoming, Order, Program};
-use super::tape::planned::Planned;
+use super::tape::planned::PlannedFault;
 use super::word::Word;
 use crate::base::{Chance, Duration, MessageId, MonotonicReading, NodeId, SpanId, TrueTime};
 use crate::clocks::{ClockSpec, Oscillator};
@@ -90,19 +90,19 @@ pub(crate) struct Timer {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Input {
     /// A message that arrived at the time `at`. `flipped` holds its payload if that was altered in transit.
-    Message { message: MessageId, from: NodeId, copy: u16, at: TrueTime, flipped: Option<Box<Flipped>> },
+    Message { message: MessageId, from: NodeId, copy: u16, at: TrueTime, flipped: Option<Box<AlteredFrame>> },
     /// An expired timer.
     Timer(TimerId),
     /// The command in the script step with this index.
     Order(u32),
     /// A message between other nodes that an agent intercepted.
-    Overheard(Box<Tapped>),
+    Overheard(Box<Interception>),
     /// A command from the user, or from a fault to its agent.
     Asked(Order),
 }
 
 /// The input passed to a program in one turn.
-pub(crate) enum Given<'a> {
+pub(crate) enum TurnInput<'a> {
     /// The node starts or restarts.
     Start,
     /// A message and its sender.
@@ -155,7 +155,7 @@ pub(crate) struct Node {
     /// The span and start time of the current pause or outage, if any.
     pub(crate) span: Option<(SpanId, TrueTime)>,
     /// The planned Byzantine behaviours, which the program itself implements.
-    pub(crate) treason: Vec<Planned>,
+    pub(crate) treason: Vec<PlannedFault>,
 }
 
 impl Node {
@@ -189,7 +189,7 @@ impl Node {
     pub(crate) fn take(
         &mut self,
         me: NodeId,
-        given: &Given<'_>,
+        given: &TurnInput<'_>,
         at: TrueTime,
         chance: Chance,
         outbox: &mut Outbox,
@@ -198,7 +198,7 @@ impl Node {
         let Some(program) = &mut self.program else { return };
         let mut cx = Context {
             me,
-            local: Local { clock: &self.clock, at },
+            local: LocalClock { clock: &self.clock, at },
             disk: &self.disk,
             codec: self.codec,
             version: self.version,
@@ -209,11 +209,11 @@ impl Node {
             outbox,
         };
         match given {
-            Given::Start => program.start(&mut cx),
-            Given::Message(from, incoming) => program.message(*from, incoming, &mut cx),
-            Given::Timer(timer) => program.timer((*timer).clone(), &mut cx),
-            Given::Order(order) => program.order(order, &mut cx),
-            Given::Overheard(overheard) => program.overhear(overheard, &mut cx),
+            TurnInput::Start => program.start(&mut cx),
+            TurnInput::Message(from, incoming) => program.message(*from, incoming, &mut cx),
+            TurnInput::Timer(timer) => program.timer((*timer).clone(), &mut cx),
+            TurnInput::Order(order) => program.order(order, &mut cx),
+            TurnInput::Overheard(overheard) => program.overhear(overheard, &mut cx),
         }
     }
 

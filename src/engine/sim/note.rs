@@ -94,7 +94,7 @@ pub struct Call {
 
 /// A program's request to record a span, belief or client operation in the trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Remark {
+pub(crate) enum NoteCommand {
     /// Starts a span or belief.
     Begin(NoteKind, Label),
     /// Ends a span or belief. A label without a number ends all those with the same text.

@@ -162,17 +162,17 @@ pub(crate) struct Packet {
     /// stale.
     pub(crate) seq: u64,
     /// The altered payload and the fault responsible, or `None` if the payload is as sent.
-    pub(crate) flipped: Option<Box<Flipped>>,
+    pub(crate) flipped: Option<Box<AlteredFrame>>,
     /// The fault that is holding the packet, if any. A held packet has no queue entry. Boxed because it is
     /// rare.
     pub(crate) held: Option<Box<Held>>,
     /// The fragment details, if the message was too long for a link and was split. Boxed because it is rare.
-    pub(crate) part: Option<Box<Part>>,
+    pub(crate) part: Option<Box<Fragment>>,
 }
 
 /// A fragment of a message that was too long for a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Part {
+pub(crate) struct Fragment {
     /// The copy number of the packet that was split. Fragments of different copies are reassembled
     /// separately.
     pub(crate) whole: u16,
@@ -186,7 +186,7 @@ pub(crate) struct Part {
     pub(crate) by: &'static str,
 }
 
-impl Part {
+impl Fragment {
     /// Returns the byte range of the payload that this fragment carries.
     pub(crate) fn range(&self) -> Range<usize> {
         self.start as usize..self.end as usize
@@ -204,7 +204,7 @@ pub(crate) struct Held {
 
 /// A frame that was corrupted or replaced in transit.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Flipped {
+pub(crate) struct AlteredFrame {
     /// The altered payload.
     pub(crate) payload: Vec<u8>,
     /// The checksum that the frame carries, which may no longer match its payload.
@@ -272,13 +272,13 @@ impl Packet {
             }
         };
         let checksum = checksum(&payload);
-        self.flipped = Some(Box::new(Flipped { payload, checksum, checked: true, by }));
+        self.flipped = Some(Box::new(AlteredFrame { payload, checksum, checked: true, by }));
     }
 
     /// Flips one bit of the packet's bytes. `bit` is taken modulo their length in bits.
     pub(crate) fn flip(&mut self, sent: &[u8], bit: u64, checked: bool, by: &'static str) {
         let flipped = self.flipped.get_or_insert_with(|| {
-            Box::new(Flipped { checksum: checksum(sent), payload: sent.to_vec(), checked, by })
+            Box::new(AlteredFrame { checksum: checksum(sent), payload: sent.to_vec(), checked, by })
         });
         flipped.checked &= checked;
         let range = self.part.as_ref().map_or(0..flipped.payload.len(), |part| part.range());

@@ -24,7 +24,7 @@ const SPACING: u64 = 1_024;
 /// The maximum number of checkpoints. Beyond it, every second one is dropped and the spacing doubles.
 const MAX_KEPT: usize = 256;
 
-struct Kept {
+struct Checkpoint {
     at: Position,
     snapshot: Snapshot,
 }
@@ -32,7 +32,7 @@ struct Kept {
 /// A run with periodic checkpoints, which allow seeking backward and forward.
 pub struct Recording {
     engine: Engine,
-    kept: Vec<Kept>,
+    kept: Vec<Checkpoint>,
     spacing: u64,
 }
 
@@ -51,12 +51,12 @@ impl Recording {
     pub fn of_record(trace: Trace) -> Self {
         let engine = Engine::of_record(trace);
         let at = Position { turn: engine.turns(), actions: 0 };
-        Self { kept: vec![Kept { at, snapshot: engine.keep() }], engine, spacing: SPACING }
+        Self { kept: vec![Checkpoint { at, snapshot: engine.keep() }], engine, spacing: SPACING }
     }
 
     fn of(engine: Engine) -> Self {
         Self {
-            kept: vec![Kept { at: Position::default(), snapshot: engine.keep() }],
+            kept: vec![Checkpoint { at: Position::default(), snapshot: engine.keep() }],
             engine,
             spacing: SPACING,
         }
@@ -169,7 +169,7 @@ impl Recording {
         if at.turn < last.at.turn + self.spacing {
             return;
         }
-        self.kept.push(Kept { at, snapshot: self.engine.keep() });
+        self.kept.push(Checkpoint { at, snapshot: self.engine.keep() });
         if self.kept.len() > MAX_KEPT {
             let mut place = 0;
             self.kept.retain(|_| {

@@ -10,7 +10,7 @@ use std::fmt;
 use lightcone_words::say;
 use serde::{Deserialize, Serialize};
 
-use self::planned::Planned;
+use self::planned::PlannedFault;
 use crate::base::{Duration, NodeId, TrueTime, WallReading};
 
 /// An identifier for one copy of a message that is stable under changes elsewhere in the run.
@@ -144,7 +144,7 @@ pub enum Act {
     /// Schedules a fault for a window of simulated time. At the very beginning of a tape, it applies before
     /// the programs start.
     #[doc(hidden)]
-    Plan(Planned),
+    Plan(PlannedFault),
     /// Ends the run now, as if its time were up, so that its final state is checked.
     End,
 }

@@ -18,17 +18,17 @@ mod table;
 mod words;
 mod write;
 
-use foreign::Foreign;
+use foreign::LogData;
 pub use foreign::{ForeignEvent, ForeignMessage, StatedClocks};
 pub use hash::TraceHash;
 use notes::Notes;
 use readings::Readings;
 use table::{EventTable, FateTable, MessageTable, TurnTable};
-use words::Words;
+use words::StringTable;
 
 use serde::{Deserialize, Serialize};
 
-use super::column::Bytes;
+use super::column::ByteArena;
 use super::word::{Label, Word};
 use crate::base::{EventId, LinkId, MessageId, NodeId, SpanId, TrueTime};
 
@@ -210,7 +210,7 @@ pub struct Mark {
 
 /// A saved position to which a trace can seek.
 #[derive(Clone, Debug)]
-pub(crate) struct Place {
+pub(crate) struct TracePosition {
     mark: Mark,
     last_of: Vec<LastEvent>,
     open_notes: Vec<u32>,
@@ -237,11 +237,11 @@ pub struct Trace {
     names: Vec<String>,
     cast: &'static [super::cast::Member],
     is_verbatim: bool,
-    words: Words,
+    words: StringTable,
     mark: Mark,
     events: EventTable,
     messages: MessageTable,
-    bytes: Bytes,
+    bytes: ByteArena,
     fates: FateTable,
     // Tables with few rows.
     copies: Vec<ReceivedCopy>,
@@ -260,7 +260,7 @@ pub struct Trace {
     // For each branch taken, the number of events that remained after truncation.
     branches: Vec<u32>,
     // Extra data of an imported log. `None` for a simulated run.
-    foreign: Option<Box<Foreign>>,
+    foreign: Option<Box<LogData>>,
     pub(crate) end_failure: Option<EndFailure>,
 }
 

@@ -5,7 +5,7 @@ use std::ops::Range;
 use serde::{Deserialize, Serialize};
 
 use super::Bytes;
-use crate::Mistake;
+use crate::SourceError;
 
 /// The interpreter's reply to a [`Request`](super::Request). Most variants answer the request of the same
 /// name.
@@ -23,9 +23,9 @@ pub enum Reply {
         /// The handlers and checks that contain an assertion, directly or through the functions they call.
         asserting: Vec<Entry>,
         /// Warnings about code that has no effect on a run.
-        warnings: Vec<Mistake>,
+        warnings: Vec<SourceError>,
         /// The `#[test]` functions that fail.
-        failed_tests: Vec<Mistake>,
+        failed_tests: Vec<SourceError>,
     },
     /// The variant names defined by the program's `Message` type.
     Kinds {
@@ -120,7 +120,7 @@ pub enum Entry {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Failure {
     /// The error's source position and message.
-    pub mistake: Mistake,
+    pub mistake: SourceError,
     /// `true` if the program panicked, and `false` if it exceeded a limit or did not compile.
     pub is_panic: bool,
 }
@@ -241,7 +241,7 @@ impl Outcome {
     }
 
     /// Returns the position and message of the error, if the call failed.
-    pub fn mistake(&self) -> Option<&Mistake> {
+    pub fn mistake(&self) -> Option<&SourceError> {
         self.failure.as_ref().map(|failure| &failure.mistake)
     }
 

@@ -6,7 +6,7 @@
 use lightcone_engine::base::{Duration, NodeId, Ratio, Sort};
 use lightcone_engine::sim::{Act, World, WorldActs};
 
-use crate::stays::Spread;
+use crate::stays::Distribution;
 
 /// The settings and state of all flapping links.
 #[derive(Clone, Debug)]
@@ -76,7 +76,7 @@ impl Flapping {
     fn stay(&self, place: usize, world: &World<'_>, acts: &mut WorldActs) {
         let Line { ends: (a, b), changes, is_cut } = self.lines[place];
         let mean = if is_cut { self.down } else { self.up };
-        let stay = Spread::Exponential.draw(&mut world.draw_link("flap", a, b, changes), mean);
+        let stay = Distribution::Exponential.draw(&mut world.draw_link("flap", a, b, changes), mean);
         acts.wake_at(world.now + stay, place as u32);
     }
 }

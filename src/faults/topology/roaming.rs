@@ -6,7 +6,7 @@ use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Link, Place, Topology, World, WorldActs};
 
 use super::{Dials, NODE};
-use crate::stays::Spread;
+use crate::stays::Distribution;
 
 /// The movement state of all nodes.
 #[derive(Clone, Debug, Default)]
@@ -81,7 +81,7 @@ impl Roaming {
             // Move just after time zero, so that the addresses cached at the start become stale.
             false if dials.mover.is_some() && roamer.moves == 0 => Duration::MICROSECOND,
             false if dials.mover.is_some() => dials.every,
-            false => Spread::Exponential.draw(&mut world.draw("stay", node, roamer.moves), dials.every),
+            false => Distribution::Exponential.draw(&mut world.draw("stay", node, roamer.moves), dials.every),
         };
         acts.wake_at(world.now + stay, NODE + u32::from(node.0));
     }

@@ -1,7 +1,7 @@
 //! Error advice for PlantUML and Mermaid syntax in a figure's source. Whole diagrams are translated by
 //! [`super::sequence`].
 
-use super::{MERMAID, Mistake, Wrong, mermaid_line};
+use super::{MERMAID, Mistake, LineError, mermaid_line};
 
 /// Groups of PlantUML and Mermaid keywords, each with advice on what to write instead.
 const KEYWORDS: [(&str, &str); 5] = [
@@ -16,7 +16,7 @@ const KEYWORDS: [(&str, &str); 5] = [
 ];
 
 /// Replaces an error's message with more specific advice if `line` looks like PlantUML or Mermaid.
-pub(super) fn advise(line: &str, (column, says): Wrong) -> Wrong {
+pub(super) fn advise(line: &str, (column, says): LineError) -> LineError {
     let statement = line.split(':').next().unwrap_or_default();
     let mut words = statement.split_whitespace();
     let first = words.next().unwrap_or_default().to_lowercase();

@@ -15,7 +15,7 @@ use lightcone_engine::sim::{
 };
 
 use super::line::{Verb, spelt};
-use super::{Deed, Figure, Message, Mistake, Script, What};
+use super::{LaneAction, Figure, Message, Mistake, Script, LaneActionKind};
 
 /// The time from one source line to the next, in nanoseconds. 12 ms divides evenly into thirds and twelfths.
 pub const INSTANT: u64 = lettered::COLUMN;
@@ -35,14 +35,14 @@ const CROWD: (u64, u64, u64) = (INSTANT / 3, INSTANT / 6, INSTANT / 4);
 pub const READING: &str = "clock";
 
 /// A key of the event queue: the time, and a tie-breaker among events at that time.
-type Turn = (u64, u64);
+type QueueKey = (u64, u64);
 
 /// A scheduled figure, and the origin of each of its events.
-pub(super) type Laid = (Figure, Vec<Next>);
+pub(super) type Laid = (Figure, Vec<PendingEvent>);
 
 /// A pending event in the scheduler's queue.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Next {
+pub(super) enum PendingEvent {
     /// The action with this index in the script.
     Deed(usize),
     /// The arrival of one copy of a message, with the index of the action that sent it.
@@ -69,7 +69,7 @@ pub(super) fn lay(script: &Script) -> Result<Laid, Mistake> {
 /// returns the actions that overlap an arrow.
 fn play(script: &Script, aside: &BTreeSet<(usize, u32)>) -> Result<(Laid, BTreeSet<(usize, u32)>), Mistake> {
     let Script { title, lanes, deeds, .. } = script;
-    let mut stage = Stage {
+    let mut stage = Scheduler {
         crowds: crowds(deeds),
         nth: vec![0; lanes.len() * lanes.len()],
         down: vec![None; lanes.len()],
@@ -88,12 +88,12 @@ fn play(script: &Script, aside: &BTreeSet<(usize, u32)>) -> Result<(Laid, BTreeS
     let mut origins = Vec::new();
     for (place, deed) in deeds.iter().enumerate() {
         let late = if aside.contains(&(deed.lane, deed.instant)) { ASIDE } else { 0 };
-        stage.plan(u64::from(deed.instant) * INSTANT + late, Next::Deed(place));
+        stage.plan(u64::from(deed.instant) * INSTANT + late, PendingEvent::Deed(place));
     }
     while let Some(((at, order), next)) = stage.to_come.pop_first() {
         let lane = match next {
-            Next::Deed(place) => deeds[place].lane,
-            Next::Arrival { lane, .. } => lane,
+            PendingEvent::Deed(place) => deeds[place].lane,
+            PendingEvent::Arrival { lane, .. } => lane,
         };
         let earliest = stage.last[lane].map_or(0, |last| last + APART);
         if at < earliest {
@@ -131,10 +131,10 @@ fn play(script: &Script, aside: &BTreeSet<(usize, u32)>) -> Result<(Laid, BTreeS
 /// sending action.
 type Crowds = BTreeMap<(usize, u32), Vec<(u32, usize)>>;
 
-fn crowds(deeds: &[Deed]) -> Crowds {
+fn crowds(deeds: &[LaneAction]) -> Crowds {
     let mut crowds = Crowds::new();
     for (place, deed) in deeds.iter().enumerate() {
-        let What::Message(message) = &deed.what else { continue };
+        let LaneActionKind::Message(message) = &deed.what else { continue };
         for (lane, copies) in &message.to {
             for instants in copies {
                 let line = deed.instant.saturating_add(*instants);
@@ -149,7 +149,7 @@ fn crowds(deeds: &[Deed]) -> Crowds {
 /// A position in the diagram: a time and a lane index.
 type Spot = (u64, usize);
 
-struct Stage {
+struct Scheduler {
     trace: Trace,
     crowds: Crowds,
     /// The position at which each message was sent. `ways` holds the start and end of each completed arrow.
@@ -157,7 +157,7 @@ struct Stage {
     ways: Vec<(Spot, Spot)>,
     /// The position and index of each action scheduled so far.
     deeds: Vec<(Spot, usize)>,
-    to_come: BTreeMap<Turn, Next>,
+    to_come: BTreeMap<QueueKey, PendingEvent>,
     count: u64,
     /// The number of messages so far for each ordered pair of lanes.
     nth: Vec<u32>,
@@ -166,7 +166,7 @@ struct Stage {
     /// The time of each lane's latest event.
     last: Vec<Option<u64>>,
     /// The named messages sent so far, which later lines receive.
-    waiting: Vec<Waiting>,
+    waiting: Vec<NamedMessage>,
     stretches: Vec<Stretch>,
     /// The losses that have yet to be recorded, as a map from time and message to the cause.
     losses: BTreeMap<(u64, MessageId), String>,
@@ -181,7 +181,7 @@ struct Stretch {
 }
 
 /// A named message, whose arrival is specified by a separate `receives` line.
-struct Waiting {
+struct NamedMessage {
     name: String,
     lane: usize,
     message: MessageId,
@@ -192,14 +192,14 @@ struct Waiting {
 }
 
 /// The content of an event that is about to be added to the trace.
-struct Act {
+struct EventContent {
     kind: EventKind,
     text: String,
     received: Option<MessageId>,
     copy: u16,
 }
 
-impl Act {
+impl EventContent {
     fn of(text: &str) -> Self {
         Self { kind: EventKind::Local, text: text.to_owned(), received: None, copy: 0 }
     }
@@ -209,9 +209,9 @@ impl Act {
     }
 }
 
-impl Stage {
+impl Scheduler {
     /// Returns the lane and instant of each action that overlaps an arrow crossing its lane.
-    fn in_the_way(&self, deeds: &[Deed]) -> BTreeSet<(usize, u32)> {
+    fn in_the_way(&self, deeds: &[LaneAction]) -> BTreeSet<(usize, u32)> {
         let is_passed = |(at, lane): Spot| {
             self.ways.iter().any(|&((sent, from), (received, to))| {
                 let is_between = from.min(to) < lane && lane < from.max(to);
@@ -228,48 +228,48 @@ impl Stage {
             .collect()
     }
 
-    fn plan(&mut self, at: u64, next: Next) {
+    fn plan(&mut self, at: u64, next: PendingEvent) {
         self.plan_behind(at, 0, next);
     }
 
     /// Queues an event at time `at`. Ties are broken by the shorter delay `instants`, and then by insertion
     /// order.
-    fn plan_behind(&mut self, at: u64, instants: u32, next: Next) {
+    fn plan_behind(&mut self, at: u64, instants: u32, next: PendingEvent) {
         self.to_come.insert((at, u64::from(instants) << 32 | self.count), next);
         self.count += 1;
     }
 
-    fn happen(&mut self, at: u64, next: Next, deeds: &[Deed]) -> Result<(), Mistake> {
+    fn happen(&mut self, at: u64, next: PendingEvent, deeds: &[LaneAction]) -> Result<(), Mistake> {
         let (place, lane) = match next {
-            Next::Deed(place) => (place, deeds[place].lane),
-            Next::Arrival { deed, lane, .. } => (deed, lane),
+            PendingEvent::Deed(place) => (place, deeds[place].lane),
+            PendingEvent::Arrival { deed, lane, .. } => (deed, lane),
         };
         let deed = &deeds[place];
         let wrong = |says: String| Mistake { line: deed.line, column: deed.column, says };
         let act = match next {
-            Next::Arrival { message, copy, .. } => Act::receive(message, copy, &deed.text),
-            Next::Deed(_) => match &deed.what {
-                What::Event(kind) => Act { kind: *kind, ..Act::of(&deed.text) },
-                What::Message(_) => Act { kind: EventKind::Send, ..Act::of(&deed.text) },
-                What::FromOutside => Act::receive(self.message_from_outside(lane), 0, &deed.text),
-                What::ToOutside => Act { kind: EventKind::Send, ..Act::of(&deed.text) },
-                What::Named(Verb::Receives, name) => self.named(deed, lane, name, deeds).map_err(wrong)?,
-                What::Named(Verb::Delivers, name) => {
+            PendingEvent::Arrival { message, copy, .. } => EventContent::receive(message, copy, &deed.text),
+            PendingEvent::Deed(_) => match &deed.what {
+                LaneActionKind::Event(kind) => EventContent { kind: *kind, ..EventContent::of(&deed.text) },
+                LaneActionKind::Message(_) => EventContent { kind: EventKind::Send, ..EventContent::of(&deed.text) },
+                LaneActionKind::FromOutside => EventContent::receive(self.message_from_outside(lane), 0, &deed.text),
+                LaneActionKind::ToOutside => EventContent { kind: EventKind::Send, ..EventContent::of(&deed.text) },
+                LaneActionKind::Named(Verb::Receives, name) => self.named(deed, lane, name, deeds).map_err(wrong)?,
+                LaneActionKind::Named(Verb::Delivers, name) => {
                     self.delivered(deed, lane, name, deeds).map_err(wrong)?
                 }
-                What::Named(verb, name) => {
+                LaneActionKind::Named(verb, name) => {
                     return self.stretch(lane, TrueTime(at), *verb, name).map_err(wrong);
                 }
             },
         };
         self.change(lane, TrueTime(at), act.kind).map_err(wrong)?;
         let message = match (next, &deed.what) {
-            (Next::Deed(_), What::Message(message)) => Some(message),
+            (PendingEvent::Deed(_), LaneActionKind::Message(message)) => Some(message),
             _ => None,
         };
         let mut sent: Vec<MessageId> = message
             .map_or(Vec::new(), |message| message.to.iter().map(|(to, _)| self.send(lane, *to)).collect());
-        if matches!((next, &deed.what), (Next::Deed(_), What::ToOutside)) {
+        if matches!((next, &deed.what), (PendingEvent::Deed(_), LaneActionKind::ToOutside)) {
             sent.push(self.send(lane, lane));
         }
         let event = ForeignEvent {
@@ -286,7 +286,7 @@ impl Stage {
         self.last[lane] = Some(at);
         self.sent.extend(sent.iter().map(|&message| (message, (at, lane))));
         self.ways.extend(act.received.and_then(|message| Some((*self.sent.get(&message)?, (at, lane)))));
-        if let Next::Deed(_) = next {
+        if let PendingEvent::Deed(_) = next {
             self.deeds.push(((at, lane), place));
         }
         let Some(message) = message else { return Ok(()) };
@@ -295,7 +295,7 @@ impl Stage {
             match &message.name {
                 _ if nth >= message.reached => self.plan_loss(at, id, message),
                 Some(name) if copies.is_empty() => {
-                    self.waiting.push(Waiting {
+                    self.waiting.push(NamedMessage {
                         name: name.clone(),
                         lane: *lane,
                         message: id,
@@ -310,9 +310,9 @@ impl Stage {
     }
 
     /// Handles a `receives` statement by marking the named message as arrived.
-    fn named(&mut self, deed: &Deed, lane: usize, name: &str, deeds: &[Deed]) -> Result<Act, String> {
+    fn named(&mut self, deed: &LaneAction, lane: usize, name: &str, deeds: &[LaneAction]) -> Result<EventContent, String> {
         let own = self.trace.name(NodeId(lane as u16));
-        let is_it = |it: &&mut Waiting| it.lane == lane && it.name == name && !it.is_here;
+        let is_it = |it: &&mut NamedMessage| it.lane == lane && it.name == name && !it.is_here;
         let Some(waiting) = self.waiting.iter_mut().find(is_it) else {
             return Err(format!(
                 "no message {name:?} is on its way to {own:?}; send it on an earlier line with `-> {} as {}`",
@@ -322,12 +322,12 @@ impl Stage {
         };
         waiting.is_here = true;
         let text = if deed.text.is_empty() { &deeds[waiting.deed].text } else { &deed.text };
-        Ok(Act::receive(waiting.message, 0, text))
+        Ok(EventContent::receive(waiting.message, 0, text))
     }
 
     /// Handles a `delivers` statement, which passes on a named message that has already arrived.
-    fn delivered(&mut self, deed: &Deed, lane: usize, name: &str, deeds: &[Deed]) -> Result<Act, String> {
-        let is_it = |it: &&Waiting| it.lane == lane && it.name == name && it.is_here;
+    fn delivered(&mut self, deed: &LaneAction, lane: usize, name: &str, deeds: &[LaneAction]) -> Result<EventContent, String> {
+        let is_it = |it: &&NamedMessage| it.lane == lane && it.name == name && it.is_here;
         let Some(waiting) = self.waiting.iter().find(is_it) else {
             let own = self.trace.name(NodeId(lane as u16));
             return Err(format!(
@@ -337,7 +337,7 @@ impl Stage {
             ));
         };
         let text = if deed.text.is_empty() { &deeds[waiting.deed].text } else { &deed.text };
-        Ok(Act::of(format!("delivers {}", if text.is_empty() { name } else { text }).trim()))
+        Ok(EventContent::of(format!("delivers {}", if text.is_empty() { name } else { text }).trim()))
     }
 
     /// Begins or ends a named time interval on a lane. This creates no event.
@@ -391,7 +391,7 @@ impl Stage {
             let alone = (at + u64::from(*instants) * INSTANT - BEFORE).min(latest.max(at + APART));
             let in_crowd = self.in_crowd(lane, next, (*instants, deed));
             let arrives = in_crowd.map_or(alone, |arrives| arrives.max(at + APART));
-            self.plan_behind(arrives, *instants, Next::Arrival { message, lane, copy, deed });
+            self.plan_behind(arrives, *instants, PendingEvent::Arrival { message, lane, copy, deed });
         }
         for copy in 1..copies.len() as u16 {
             self.sign(at, message, copy, ("", "copy", Outcome::Copied));

@@ -12,8 +12,8 @@ mod tokens;
 use lightcone_engine::sim::EventKind;
 
 pub(super) use self::label::statements_in;
-pub(super) use self::syntax::{Deed, Line, Message, Spelling, Verb, What, Word};
-use super::Wrong;
+pub(super) use self::syntax::{ParsedAction, Line, Message, Spelling, Verb, ParsedActionKind, Word};
+use super::LineError;
 
 /// The maximum length of a message's delay or of a `wait`, in instants.
 pub(super) const MAX_INSTANTS: u32 = 1_000;
@@ -49,7 +49,7 @@ pub(super) fn is_verb(word: &str) -> bool {
 
 /// Parses a line, and also returns the number of characters before its comment. `is_head` means that no
 /// statement has occurred yet, so `lanes:` and `title:` are headings rather than lanes.
-pub(super) fn read(text: &str, is_head: bool) -> Result<(Line, usize), Wrong> {
+pub(super) fn read(text: &str, is_head: bool) -> Result<(Line, usize), LineError> {
     // Word processors and phones insert typographic quotes.
     let letters = text.chars().map(|letter| match letter {
         '“' | '”' | '„' => '"',
@@ -76,7 +76,7 @@ pub(super) fn spelt(name: &str) -> String {
 }
 
 /// Parses the statement at the start of `text`, if there is one.
-pub(super) fn statement(text: &str) -> Option<Deed> {
+pub(super) fn statement(text: &str) -> Option<ParsedAction> {
     Reader::new(text.chars()).deed().ok()
 }
 
@@ -94,7 +94,7 @@ impl Reader {
         Self { letters: letters.collect(), at: 0, has_text: false, label: None }
     }
 
-    fn line(&mut self, is_head: bool) -> Result<Line, Wrong> {
+    fn line(&mut self, is_head: bool) -> Result<Line, LineError> {
         if is_head && self.take_heading("title") || self.take_word("title") {
             return Ok(Line::Title(self.text_to_end()?));
         }
@@ -115,10 +115,10 @@ impl Reader {
             let advice = match deeds.last() {
                 // Only a quoted label can end before its line does.
                 Some(_) if self.has_text => INSIDE_QUOTES,
-                Some(Deed { what: What::Named(Verb::Begins | Verb::Ends, _), .. }) => {
+                Some(ParsedAction { what: ParsedActionKind::Named(Verb::Begins | Verb::Ends, _), .. }) => {
                     "put a name of several words in quotes, as in `a begins \"hard work\"`"
                 }
-                Some(Deed { what: What::Message(_), .. }) => {
+                Some(ParsedAction { what: ParsedActionKind::Message(_), .. }) => {
                     "put text after a `:`, commas between receivers, and a name of several words in \
                      quotes"
                 }
@@ -129,18 +129,18 @@ impl Reader {
         self.end(advice).map(|()| line)
     }
 
-    fn deed(&mut self) -> Result<Deed, Wrong> {
+    fn deed(&mut self) -> Result<ParsedAction, LineError> {
         self.peek();
         let start = self.at;
         if self.take_arrow() {
             let (lane, name) = (self.name()?, self.event_name()?);
             let text = self.text_behind_colon()?.unwrap_or_default();
-            return Ok(Deed {
+            return Ok(ParsedAction {
                 lane,
                 name,
                 span: start..self.at,
                 reading: String::new(),
-                what: What::FromOutside,
+                what: ParsedActionKind::FromOutside,
                 text,
                 spelling: Spelling { is_bare: false, label: self.label },
             });
@@ -152,7 +152,7 @@ impl Reader {
         let what = if self.take_arrow() {
             self.skip_activation();
             match self.peek() {
-                None | Some(':' | '&' | '#') => What::ToOutside,
+                None | Some(':' | '&' | '#') => ParsedActionKind::ToOutside,
                 Some(_) => self.message(true)?,
             }
         } else if self.take("-x") || self.take("--x") {
@@ -160,21 +160,21 @@ impl Reader {
         } else if self.peek() == Some(':')
             || ((name.is_some() || !reading.is_empty()) && (self.is_at_end() || self.peek() == Some('&')))
         {
-            What::Event(EventKind::Local)
+            ParsedActionKind::Event(EventKind::Local)
         } else {
             self.verb()?
         };
         // A named message without a label uses its name as the label.
         let label = match &what {
-            What::Message(Message { name: Some(name), .. }) => name.text.clone(),
+            ParsedActionKind::Message(Message { name: Some(name), .. }) => name.text.clone(),
             _ => String::new(),
         };
         let text = self.text_behind_colon()?.unwrap_or(label);
         let spelling = Spelling { is_bare, label: self.label };
-        Ok(Deed { lane, name, span: start..self.at, reading, what, text, spelling })
+        Ok(ParsedAction { lane, name, span: start..self.at, reading, what, text, spelling })
     }
 
-    fn verb(&mut self) -> Result<What, Wrong> {
+    fn verb(&mut self) -> Result<ParsedActionKind, LineError> {
         let column = self.column();
         let from = self.at;
         while self.letters.get(self.at).is_some_and(|it| it.is_alphabetic()) {
@@ -191,9 +191,9 @@ impl Reader {
                     format!("`{word}` must be followed by {what}, without a `:`, as in `a {word} {example}`");
                 return Err((self.column(), says));
             }
-            return Ok(What::Named(*verb, self.name()?));
+            return Ok(ParsedActionKind::Named(*verb, self.name()?));
         }
-        VERBS.iter().find(|(verb, _)| *verb == word).map(|(_, kind)| What::Event(*kind)).ok_or_else(|| {
+        VERBS.iter().find(|(verb, _)| *verb == word).map(|(_, kind)| ParsedActionKind::Event(*kind)).ok_or_else(|| {
             let verbs: Vec<&str> =
                 VERBS.iter().map(|(verb, _)| *verb).chain(NAMED.iter().map(|(verb, _)| *verb)).collect();
             let says = format!("a lane must be followed by `->`, `-x`, `:` or one of {}", verbs.join(", "));

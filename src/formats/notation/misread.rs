@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use self::style::Style;
 use super::line::{self, spelt};
-use super::{Deed, Mistake, Script, What, Wrong};
+use super::{LaneAction, Mistake, Script, LaneActionKind, LineError};
 
 const CUT: &str = "a cut needs a name, as in `cut C: P 2, Q 1`";
 const LIST: &str = "write each message on a line of its own, from lane to lane, with the names of its events in brackets, as in \
@@ -58,14 +58,14 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|it: char| !it.is_alphanumeric() && !"_'".contains(it)).filter(|word| !word.is_empty())
 }
 
-fn receivers(deed: &Deed) -> impl Iterator<Item = usize> {
-    let to = if let What::Message(message) = &deed.what { message.to.as_slice() } else { &[] };
+fn receivers(deed: &LaneAction) -> impl Iterator<Item = usize> {
+    let to = if let LaneActionKind::Message(message) = &deed.what { message.to.as_slice() } else { &[] };
     to.iter().map(|(lane, _)| *lane)
 }
 
 /// Returns the sender and the first receiver, if `statement` is a message.
-fn ends(statement: &line::Deed) -> Option<[&str; 2]> {
-    let line::What::Message(message) = &statement.what else { return None };
+fn ends(statement: &line::ParsedAction) -> Option<[&str; 2]> {
+    let line::ParsedActionKind::Message(message) = &statement.what else { return None };
     Some([statement.lane.text.as_str(), message.to.first()?.0.text.as_str()])
 }
 
@@ -92,7 +92,7 @@ impl<'s> Lanes<'s> {
         }
         let mut listed = BTreeMap::new();
         let is_list =
-            |deed: &&Deed| bare[deed.lane].is_some_and(|count| count == 1 || words(&deed.text).count() == 1);
+            |deed: &&LaneAction| bare[deed.lane].is_some_and(|count| count == 1 || words(&deed.text).count() == 1);
         for deed in script.deeds.iter().filter(is_list) {
             for word in words(&deed.text) {
                 listed.entry(word).or_insert(deed.lane);
@@ -101,8 +101,8 @@ impl<'s> Lanes<'s> {
         let plain = Vec::from_iter(script.lanes.iter().map(|name| plain(name)));
         let alike =
             (0..plain.len()).map(|lane| plain[..lane].iter().position(|it| *it == plain[lane])).collect();
-        let names = |deed: &'s Deed| {
-            let receives = if let What::Message(message) = &deed.what { &message.receives[..] } else { &[] };
+        let names = |deed: &'s LaneAction| {
+            let receives = if let LaneActionKind::Message(message) = &deed.what { &message.receives[..] } else { &[] };
             receives.iter().flatten().chain([&deed.name]).map(String::as_str)
         };
         let events = script.deeds.iter().flat_map(names).collect();
@@ -148,7 +148,7 @@ impl<'s> Lanes<'s> {
     }
 
     /// Returns a lane in this statement that was probably not meant as one, with advice for the author.
-    fn stray(&self, deed: &Deed) -> Option<(usize, String)> {
+    fn stray(&self, deed: &LaneAction) -> Option<(usize, String)> {
         let name = self.names[deed.lane].as_str();
         let alike = |lane: usize| Some((lane, format!("spell it {}", spelt(&self.names[self.alike[lane]?]))));
         let advice = if name.starts_with('\'') && !name.ends_with('\'') {
@@ -165,7 +165,7 @@ impl<'s> Lanes<'s> {
     }
 
     /// Returns advice if the statement's lane name is really a keyword or a heading.
-    fn heading(&self, deed: &Deed) -> Option<&'static str> {
+    fn heading(&self, deed: &LaneAction) -> Option<&'static str> {
         let count = self.bare[deed.lane].filter(|_| self.names.len() > 1)?;
         let (name, text) = (self.names[deed.lane].to_lowercase(), deed.text.as_str());
         let begins_with_lane = words(text).next().is_some_and(|word| self.has(word));
@@ -203,7 +203,7 @@ impl<'s> Lanes<'s> {
 
     /// Returns whether `second`, found `before` characters into the label of `first`, is probably an event of
     /// a lane or of a name in the style of a lane.
-    fn is_second_event(&self, first: &Deed, before: usize, sign: char, second: &line::Deed) -> bool {
+    fn is_second_event(&self, first: &LaneAction, before: usize, sign: char, second: &line::ParsedAction) -> bool {
         // Labels such as `P: up; Q: down`, `votes; Q: 1` and `x=1; y := 2` describe state.
         let is_state = first.text.chars().take(before).any(|it| it == ':')
             || second.text.starts_with(char::is_numeric) && !first.text.starts_with(char::is_numeric)
@@ -220,14 +220,14 @@ impl<'s> Lanes<'s> {
             }
     }
 
-    fn second_statement(&self, deed: &Deed) -> Option<Wrong> {
+    fn second_statement(&self, deed: &LaneAction) -> Option<LineError> {
         let column = deed.spelling.label?;
-        let is_meant = |before: usize, sign: char, second: &line::Deed| {
+        let is_meant = |before: usize, sign: char, second: &line::ParsedAction| {
             let has_label = second.spelling.label.is_some() || !second.text.is_empty();
             match ends(second) {
                 Some(ends) if sign.is_whitespace() => ends.iter().all(|end| self.has(end)),
                 Some(ends) if ends.iter().any(|end| self.has(end)) => sign != ',' || has_label,
-                Some(_) => sign != ',' && has_label && matches!(deed.what, What::Message(_)),
+                Some(_) => sign != ',' && has_label && matches!(deed.what, LaneActionKind::Message(_)),
                 None => self.is_second_event(deed, before, sign, second),
             }
         };

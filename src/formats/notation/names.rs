@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use lightcone_analysis::lettered::{self, Cut};
 use lightcone_engine::sim::Trace;
 
-use super::lay::Next;
+use super::lay::PendingEvent;
 use super::line::{self, Line, Verb, Word};
-use super::{Mistake, READING, Script, What, Wrong};
+use super::{Mistake, READING, Script, LaneActionKind, LineError};
 
 /// The maximum number of cuts in a figure.
 const MAX_CUTS: usize = 26;
@@ -26,10 +26,10 @@ pub(super) struct Names {
 
 impl Script {
     /// Validates and records the names in the next statement, which is on `lane`.
-    pub(super) fn note_names(&mut self, lane: usize, statement: &line::Deed) -> Result<(), Wrong> {
+    pub(super) fn note_names(&mut self, lane: usize, statement: &line::ParsedAction) -> Result<(), LineError> {
         let mut names = Vec::from_iter(&statement.name);
         match &statement.what {
-            line::What::Message(message) => {
+            line::ParsedActionKind::Message(message) => {
                 self.names.messages.extend(message.name.iter().map(|name| name.text.clone()));
                 for ((receiver, copies), receives) in message.to.iter().zip(&message.receives) {
                     if receives.len() > copies.len() {
@@ -40,8 +40,8 @@ impl Script {
                     names.extend(receives.iter().flatten());
                 }
             }
-            line::What::Named(Verb::Receives, send) => _ = self.refer(lane, send),
-            line::What::Named(Verb::Begins | Verb::Ends, _) if !names.is_empty() => {
+            line::ParsedActionKind::Named(Verb::Receives, send) => _ = self.refer(lane, send),
+            line::ParsedActionKind::Named(Verb::Begins | Verb::Ends, _) if !names.is_empty() => {
                 return Err((names[0].column, "an interval is not an event; leave this name out".to_owned()));
             }
             _ => {}
@@ -60,7 +60,7 @@ impl Script {
         let index =
             *self.names.events.get(&send.text).filter(|_| !self.names.messages.contains(&send.text))?;
         let statement = self.deeds.get_mut(index).filter(|statement| statement.name == send.text)?;
-        let What::Message(message) = &mut statement.what else { return None };
+        let LaneActionKind::Message(message) = &mut statement.what else { return None };
         let receiver = message.to.iter().position(|(to, copies)| *to == lane && *copies == [1])?;
         let is_free =
             message.receives[receiver].is_empty() && (message.name.is_none() || message.is_named_by_send);
@@ -107,8 +107,8 @@ impl Script {
 
     fn events_on(&self, lane: usize) -> usize {
         let events = self.deeds.iter().map(|statement| match &statement.what {
-            What::Named(Verb::Begins | Verb::Ends, _) => 0,
-            What::Message(message) => {
+            LaneActionKind::Named(Verb::Begins | Verb::Ends, _) => 0,
+            LaneActionKind::Message(message) => {
                 let copies =
                     message.to.iter().find(|(to, _)| *to == lane).map_or(0, |(_, copies)| copies.len());
                 usize::from(statement.lane == lane) + copies
@@ -126,11 +126,11 @@ impl Script {
     }
 
     /// Returns the clock reading and the name of the event that `origin` produces.
-    pub(super) fn reading_and_name(&self, origin: Next) -> [&str; 2] {
+    pub(super) fn reading_and_name(&self, origin: PendingEvent) -> [&str; 2] {
         match origin {
-            Next::Deed(index) => [&self.deeds[index].reading, &self.deeds[index].name],
-            Next::Arrival { deed, lane, copy, .. } => match &self.deeds[deed].what {
-                What::Message(message) => [message.reading(lane), message.receive(lane, copy)]
+            PendingEvent::Deed(index) => [&self.deeds[index].reading, &self.deeds[index].name],
+            PendingEvent::Arrival { deed, lane, copy, .. } => match &self.deeds[deed].what {
+                LaneActionKind::Message(message) => [message.reading(lane), message.receive(lane, copy)]
                     .map(|text| text.map_or("", String::as_str)),
                 _ => ["", ""],
             },
@@ -138,7 +138,7 @@ impl Script {
     }
 
     /// Adds the fields of the trace's last event, in the order of `FIELDS`.
-    pub(super) fn add_fields(&self, trace: &mut Trace, origin: Next) {
+    pub(super) fn add_fields(&self, trace: &mut Trace, origin: PendingEvent) {
         let Some(event) = trace.events().next_back() else { return };
         for (field, text) in (0..).zip(self.reading_and_name(origin)).filter(|(_, text)| !text.is_empty()) {
             trace.add_field(field, text);

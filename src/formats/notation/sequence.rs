@@ -15,7 +15,7 @@ mod mermaid;
 mod plantuml;
 mod run;
 
-use self::find::{Found, Lines};
+use self::find::{LocatedDiagram, Lines};
 use super::source::Document;
 use super::{Figure, MAX_LINES, MAX_MISTAKES, Mistake, lay};
 
@@ -92,8 +92,8 @@ impl Diagram {
         lines.get((line as usize).wrapping_sub(1)).map_or(self.line, |(line, _)| *line)
     }
 
-    fn new(found: &Found<'_>, source: Result<Vec<(u32, String)>, Vec<Mistake>>) -> Self {
-        let Found { language, line, heading, .. } = *found;
+    fn new(found: &LocatedDiagram<'_>, source: Result<Vec<(u32, String)>, Vec<Mistake>>) -> Self {
+        let LocatedDiagram { language, line, heading, .. } = *found;
         Self { language, line, name: label::plain(heading), remarks: Vec::new(), source }
     }
 }
@@ -249,7 +249,7 @@ pub fn read(text: &str) -> Vec<Diagram> {
 
 /// Treats all of `text` as a diagram without a header, if it contains a keyword or `sign` and every line
 /// parses in one language.
-fn headless<'t>(text: &'t str, sign: &str) -> Option<Found<'t>> {
+fn headless<'t>(text: &'t str, sign: &str) -> Option<LocatedDiagram<'t>> {
     let lines = find::lines(text).filter(|(_, line)| !line.starts_with(['#', '`']));
     let lines: Lines<'t> = lines.take(MAX_LINES + 1).collect();
     let has_sign = |(_, line): &(u32, &str)| {
@@ -265,7 +265,7 @@ fn headless<'t>(text: &'t str, sign: &str) -> Option<Found<'t>> {
     let mut languages = [Language::PlantUml, Language::Mermaid];
     languages.rotate_left(usize::from(lines.iter().any(|(_, line)| line.contains("->>"))));
     let language = languages.into_iter().find(is_whole)?;
-    Some(Found { lines, ..Found::new(language, 1) })
+    Some(LocatedDiagram { lines, ..LocatedDiagram::new(language, 1) })
 }
 
 fn parse(language: Language, lines: &[(u32, &str)]) -> Parsed {
@@ -276,7 +276,7 @@ fn parse(language: Language, lines: &[(u32, &str)]) -> Parsed {
 }
 
 /// Translates a sequence diagram, or returns an error if `found` is another kind of diagram.
-fn translated(found: &Found<'_>) -> Result<Diagram, Mistake> {
+fn translated(found: &LocatedDiagram<'_>) -> Result<Diagram, Mistake> {
     let language = found.language;
     let refusal = |(line, text): (u32, &str)| {
         let (text, language) = (label::quoted(text), language.name());

@@ -5,7 +5,7 @@
 //! applied.
 
 use lightcone_engine::base::NodeId;
-use lightcone_engine::sim::{Act, Action, Disruption, MessageRef, Planned, Tape};
+use lightcone_engine::sim::{Act, Action, PlannedFaultKind, MessageRef, PlannedFault, Tape};
 use serde::Serialize;
 
 /// The JSON form of an action, such as
@@ -131,22 +131,22 @@ enum FaultRow<'a> {
     Faces { node: NodeId, first: bool, second: bool },
 }
 
-impl<'a> From<&'a Disruption> for FaultRow<'a> {
-    fn from(fault: &'a Disruption) -> Self {
+impl<'a> From<&'a PlannedFaultKind> for FaultRow<'a> {
+    fn from(fault: &'a PlannedFaultKind) -> Self {
         match *fault {
-            Disruption::Isolate { node, one_way } => Self::Isolate { node, one_way },
-            Disruption::Cut { from, to } => Self::Cut { from, to },
-            Disruption::Ambush { after } => Self::Ambush { after_ns: after.0 },
-            Disruption::Slow { ref kind, least, most } => {
+            PlannedFaultKind::Isolate { node, one_way } => Self::Isolate { node, one_way },
+            PlannedFaultKind::Cut { from, to } => Self::Cut { from, to },
+            PlannedFaultKind::Ambush { after } => Self::Ambush { after_ns: after.0 },
+            PlannedFaultKind::Slow { ref kind, least, most } => {
                 Self::Slow { kind, least_ns: least.0, most_ns: most.0 }
             }
-            Disruption::Stragglers { most } => Self::Stragglers { most_ns: most.0 },
-            Disruption::Late { message, by } => Self::Late { message, by_ns: by.0 },
-            Disruption::Crash { node, sends, down } => {
+            PlannedFaultKind::Stragglers { most } => Self::Stragglers { most_ns: most.0 },
+            PlannedFaultKind::Late { message, by } => Self::Late { message, by_ns: by.0 },
+            PlannedFaultKind::Crash { node, sends, down } => {
                 Self::Crash { node, sends, down_ns: down.map(|it| it.0) }
             }
-            Disruption::Traitor { nth, node } => Self::Traitor { nth, node },
-            Disruption::Faces { node, first, second } => Self::Faces { node, first, second },
+            PlannedFaultKind::Traitor { nth, node } => Self::Traitor { nth, node },
+            PlannedFaultKind::Faces { node, first, second } => Self::Faces { node, first, second },
         }
     }
 }
@@ -191,7 +191,7 @@ impl<'a> From<&'a Act> for ActRow<'a> {
             Act::Order { node, what, number } => Self::Order { node: *node, what, number: *number },
             Act::Timeout(node) => Self::Timeout { node: *node },
             Act::Only { fault, packets, deeds } => Self::Only { fault, messages: packets, deeds },
-            Act::Plan(Planned { from, until, fault }) => {
+            Act::Plan(PlannedFault { from, until, fault }) => {
                 Self::Plan { from_ns: from.0, until_ns: until.0, fault: fault.into() }
             }
         }

@@ -37,7 +37,7 @@ pub(crate) fn assemble(log: &Log, graph: &Rebuilt) -> Trace {
     let into = Groups::of(graph.lane.len(), graph.arrows.iter().map(|arrow| arrow.1).zip(0_u32..));
     let times = times(log, graph, &into, scale);
     let order = order(&times, &graph.order);
-    let stated = Stated::of(log, graph);
+    let stated = LoggedClocks::of(log, graph);
     let nodes = graph.hosts.len();
     let mut nth = vec![0_u32; nodes * nodes];
     // The message ID of each edge, set once the message is sent.
@@ -86,12 +86,12 @@ pub(crate) fn assemble(log: &Log, graph: &Rebuilt) -> Trace {
 
 /// Converts logged clocks for storage in the trace. Used when they may differ from the clocks that the causal
 /// graph implies.
-struct Stated {
+struct LoggedClocks {
     /// The node of each host in the log, or `None` if the host has no node.
     nodes: Vec<Option<NodeId>>,
 }
 
-impl Stated {
+impl LoggedClocks {
     fn of(log: &Log, graph: &Rebuilt) -> Option<Self> {
         let errors = &graph.errors;
         let differs = errors.gaps.count > 0 || !errors.told.is_empty();

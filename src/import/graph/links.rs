@@ -51,7 +51,7 @@ pub(crate) enum Role {
 pub(crate) struct Links {
     /// Display text of the IDs that may have to be reported as missing, one per line.
     names: String,
-    said: Vec<Said>,
+    said: Vec<NameMention>,
     /// (cause, effect) pairs of event indices that are known without matching IDs.
     direct: Vec<(u32, u32)>,
     /// Indices of the events that end failed calls, in ascending order.
@@ -61,7 +61,7 @@ pub(crate) struct Links {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-struct Said {
+struct NameMention {
     /// With `more_hash`, a 96-bit SipHash that represents the ID. The probability of a collision among ten
     /// million IDs is below 10⁻¹⁵.
     hash: i64,
@@ -123,7 +123,7 @@ impl Links {
             self.names.push_str(last.rsplit('\n').next().unwrap_or_default());
             self.names.push('\n');
         }
-        self.said.push(Said { hash, more_hash, role, event: event as u32, name: from });
+        self.said.push(NameMention { hash, more_hash, role, event: event as u32, name: from });
     }
 
     /// Reserves capacity for `names` more IDs.
@@ -148,7 +148,7 @@ impl Links {
     fn buckets(&self) -> Groups<u32> {
         let mask = self.said.len().next_power_of_two() - 1;
         let (mut numbers, mut count) = (vec![0_u32; mask + 1], 0);
-        let number = |said: &Said| {
+        let number = |said: &NameMention| {
             let number = &mut numbers[said.hash as usize & mask];
             if *number == 0 {
                 count += 1;
@@ -160,7 +160,7 @@ impl Links {
         Groups::of(count as usize, numbers.iter().copied().zip(0..))
     }
 
-    fn name(&self, said: &Said) -> &str {
+    fn name(&self, said: &NameMention) -> &str {
         self.names[said.name as usize..].lines().next().unwrap_or_default()
     }
 
@@ -171,7 +171,7 @@ impl Links {
         self.is_unordered |= other.is_unordered;
         self.failed.extend(other.failed.iter().map(|end| end + events));
         self.direct.extend(other.direct.iter().map(|(cause, effect)| (cause + events, effect + events)));
-        self.said.extend(other.said.iter().map(|said| Said {
+        self.said.extend(other.said.iter().map(|said| NameMention {
             name: said.name + from,
             event: said.event + events,
             ..*said
@@ -295,7 +295,7 @@ impl Arrows<'_> {
     /// Adds the edges for the IDs in one hash bucket, which usually holds a single ID.
     // Browsers switch to optimised code only between calls, never in the middle of a loop.
     #[inline(never)]
-    fn add_bucket(&mut self, bucket: &[u32], room: &mut Vec<Said>) {
+    fn add_bucket(&mut self, bucket: &[u32], room: &mut Vec<NameMention>) {
         room.clear();
         room.extend(bucket.iter().map(|&place| self.log.links.said[place as usize]));
         room.sort_unstable();
@@ -304,7 +304,7 @@ impl Arrows<'_> {
     }
 
     /// Adds the edges for one ID. `group` holds all mentions of the ID, sorted by role.
-    fn add(&mut self, group: &[Said]) {
+    fn add(&mut self, group: &[NameMention]) {
         let mut by_role = [&group[..0]; Role::Receives as usize + 1];
         for alike in group.chunk_by(|one, other| one.role == other.role) {
             by_role[alike[0].role as usize] = alike;
@@ -364,7 +364,7 @@ fn order(
     let mut waits_for = vec![0_u32; events];
     arrows.iter().for_each(|&(_, effect)| waits_for[effect as usize] += 1);
     let out = Groups::of(events, arrows.iter().copied());
-    let mut work = Work {
+    let mut work = TopologicalSort {
         keys,
         rank: &rank,
         by_key,
@@ -415,7 +415,7 @@ fn order(
     order
 }
 
-struct Work<'a> {
+struct TopologicalSort<'a> {
     keys: &'a [Key],
     /// Each event's position when sorted by key. `by_key` is the inverse permutation.
     rank: &'a [u32],
@@ -431,7 +431,7 @@ struct Work<'a> {
     free: BinaryHeap<Reverse<u32>>,
 }
 
-impl Work<'_> {
+impl TopologicalSort<'_> {
     fn next(&mut self) -> Option<u32> {
         for heap in [&mut self.ready, &mut self.free] {
             while let Some(Reverse(rank)) = heap.pop() {

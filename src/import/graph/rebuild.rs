@@ -80,11 +80,11 @@ pub(crate) fn rebuild(log: &mut Log) -> Result<Rebuilt, BadLog> {
     let log = &*log;
     let lanes = Lanes::of(log);
     let scratch = Scratch { covered: vec![0; log.hosts.len()], ..Scratch::default() };
-    let mut work = Work { log, lanes: &lanes, errors, arrows: Vec::new(), steps: 0, scratch };
+    let mut work = GraphBuilder { log, lanes: &lanes, errors, arrows: Vec::new(), steps: 0, scratch };
     for lane in 0..lanes.events.len() {
         work.read_lane(lane)?;
     }
-    let Work { mut errors, mut arrows, .. } = work;
+    let GraphBuilder { mut errors, mut arrows, .. } = work;
     arrows.sort_unstable_by_key(|&(cause, effect)| (effect, cause));
     let previous = lanes.previous(log.events.len());
     circles::cut(&previous, &mut arrows, |cause, effect| {
@@ -212,7 +212,7 @@ fn stated(clock: &[Entry], host: u16) -> u32 {
 }
 
 /// State of the pass that finds edges and clock errors, one lane at a time.
-struct Work<'a> {
+struct GraphBuilder<'a> {
     log: &'a Log,
     lanes: &'a Lanes,
     errors: Errors,
@@ -243,7 +243,7 @@ struct Rise {
     event: u32,
 }
 
-impl Work<'_> {
+impl GraphBuilder<'_> {
     fn read_lane(&mut self, lane: usize) -> Result<(), BadLog> {
         self.scratch.known.clear();
         self.scratch.known.resize(self.log.hosts.len(), 0);

@@ -37,7 +37,7 @@ pub(crate) const ENTRY: Format = Format {
 const LINES_TRIED: usize = 1_000;
 
 /// The send or receive of a Maelstrom message.
-struct End {
+struct MessageEvent {
     role: Role,
     from: String,
     to: String,
@@ -48,7 +48,7 @@ struct End {
 }
 
 fn recognise(text: &Text<'_>) -> bool {
-    is_drawn(text) || Part::whole(text).lines().take(LINES_TRIED).any(|(_, line)| End::of(line).is_some())
+    is_drawn(text) || Part::whole(text).lines().take(LINES_TRIED).any(|(_, line)| MessageEvent::of(line).is_some())
 }
 
 fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
@@ -58,7 +58,7 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
         return Ok(vec![Source::Log(Box::new(log))]);
     }
     for (number, line) in Part::whole(text).lines() {
-        match End::of(line) {
+        match MessageEvent::of(line) {
             Some(end) => end.add_to(&mut log, number)?,
             None => log.unread.add(number, None),
         }
@@ -66,7 +66,7 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     Ok(vec![Source::Log(Box::new(log))])
 }
 
-impl End {
+impl MessageEvent {
     fn add_to(&self, log: &mut Log, line: u32) -> Result<(), BadLog> {
         let Self { role, from, to, what, id, stated } = self;
         let (host, peer) = if *role == Role::Sends { (from, to) } else { (to, from) };
@@ -165,7 +165,7 @@ fn is_drawn(text: &Text<'_>) -> bool {
 /// Extracts the sends and receives from Maelstrom's SVG as (step, line number, event), sorted by step. Each
 /// arrow is drawn horizontally and rotated about its start, so its end is computed from its position, length
 /// and angle.
-fn drawn(svg: &str) -> Vec<(i64, u32, End)> {
+fn drawn(svg: &str) -> Vec<(i64, u32, MessageEvent)> {
     /// The vertical distance between steps in SVG units. `FIRST` is the offset of the first step, in steps.
     const STEP: f64 = 20.0;
     const FIRST: f64 = 1.5;
@@ -192,7 +192,7 @@ fn drawn(svg: &str) -> Vec<(i64, u32, End)> {
             let [from, to] = [from, to].map(|name| name.trim().to_owned());
             let (what, id) = (kind(&Item::Group(body.clone())), nth.to_string());
             let step = (y / STEP - FIRST).round() as i64;
-            ends.push((step, line, End { role, from, to, what, id, stated: None }));
+            ends.push((step, line, MessageEvent { role, from, to, what, id, stated: None }));
         }
     }
     ends.sort_by_key(|(step, ..)| *step);

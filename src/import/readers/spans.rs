@@ -75,7 +75,7 @@ impl<'a> Reference<'a> {
 
 /// The span kind: the role of a span in a remote call.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Part {
+pub(crate) enum SpanRole {
     /// The span sends a request and waits for the reply.
     Client,
     /// The span handles a request and replies.
@@ -85,7 +85,7 @@ pub(crate) enum Part {
     Other,
 }
 
-impl Part {
+impl SpanRole {
     /// Parses a span kind in any tool's notation, such as `SPAN_KIND_CLIENT`, `CLIENT`, `client` or `3`.
     pub(crate) fn of(text: &str) -> Self {
         let word = whole(text.trim_matches('"')).rsplit(['_', '.']).next().unwrap_or_default();
@@ -103,7 +103,7 @@ pub(crate) struct Span<'a> {
     pub(crate) host: &'a str,
     pub(crate) instance: Option<&'a str>,
     pub(crate) name: &'a str,
-    pub(crate) part: Part,
+    pub(crate) part: SpanRole,
     pub(crate) trace: &'a str,
     pub(crate) id: &'a str,
     /// Whether the IDs come from a heuristically chosen field, and so may be case-sensitive text rather than
@@ -135,7 +135,7 @@ impl Span<'_> {
             return Ok(());
         }
         log.links.is_unordered = true;
-        log.links.add_name(first, if self.part == Part::Server { Role::Serves } else { Role::Is }, own);
+        log.links.add_name(first, if self.part == SpanRole::Server { Role::Serves } else { Role::Is }, own);
         if self.end.is_some() && self.end < begin {
             log.doubts
                 .add_by(self.line, || "the span ends before it begins, so its end is left out".to_owned());
@@ -158,17 +158,17 @@ impl Span<'_> {
         }
         links.add_direct(first, last);
         match self.part {
-            Part::Client => {
+            SpanRole::Client => {
                 links.add_name(last, Role::Is, own.derived(ANSWER));
                 links.failed.extend(self.has_failed.then_some(last as u32));
             }
-            Part::Server => {
+            SpanRole::Server => {
                 links.add_name(last, Role::Answers, own.derived(ANSWER));
                 if let Some(parent) = parent.filter(|_| !self.is_shared) {
                     links.add_name(last, Role::Answers, parent.derived(ANSWER));
                 }
             }
-            Part::Other => {}
+            SpanRole::Other => {}
         }
         Ok(())
     }

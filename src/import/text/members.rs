@@ -17,7 +17,7 @@ use serde_json::value::RawValue;
 pub(crate) fn each_member<'a>(
     text: &'a str,
     see: impl FnMut(Cow<'a, str>, &'a str) -> Result<(), String>,
-) -> Result<(), Broken> {
+) -> Result<(), JsonError> {
     let mut reader = serde_json::Deserializer::from_str(text);
     let mut said = None;
     let done = reader.deserialize_map(Members { see, said: &mut said });
@@ -31,7 +31,7 @@ pub(crate) fn each_member<'a>(
 pub(crate) fn each_element<'a>(
     text: &'a str,
     see: impl FnMut(&'a str) -> Result<(), String>,
-) -> Result<(), Broken> {
+) -> Result<(), JsonError> {
     let mut reader = serde_json::Deserializer::from_str(text);
     let mut said = None;
     let done = reader.deserialize_seq(Elements { see, said: &mut said });
@@ -109,14 +109,14 @@ fn begin_of_next(whole: &str, from: usize) -> Option<usize> {
 
 /// An error that stopped the iteration over a JSON object or array.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Broken {
+pub(crate) enum JsonError {
     /// Invalid JSON: the 1-based line and column, and the error message.
     Json(usize, usize, String),
     /// An error returned by the caller's callback.
     Said(String),
 }
 
-impl fmt::Display for Broken {
+impl fmt::Display for JsonError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Json(line, column, why) => {
@@ -127,7 +127,7 @@ impl fmt::Display for Broken {
     }
 }
 
-impl Broken {
+impl JsonError {
     fn of(error: &serde_json::Error) -> Self {
         let text = error.to_string();
         let why = text.split(" at line ").next().unwrap_or_default();
@@ -149,14 +149,14 @@ impl Broken {
 
 /// Converts a JSON error to an import error with its line and column.
 pub(crate) fn bad_json(error: &serde_json::Error) -> BadLog {
-    BadLog(Broken::of(error).to_string())
+    BadLog(JsonError::of(error).to_string())
 }
 
-fn broken(done: serde_json::Result<()>, said: Option<String>) -> Result<(), Broken> {
+fn broken(done: serde_json::Result<()>, said: Option<String>) -> Result<(), JsonError> {
     match (done, said) {
-        (_, Some(why)) => Err(Broken::Said(why)),
+        (_, Some(why)) => Err(JsonError::Said(why)),
         (Ok(()), None) => Ok(()),
-        (Err(error), None) => Err(Broken::of(&error)),
+        (Err(error), None) => Err(JsonError::of(&error)),
     }
 }
 
@@ -253,7 +253,7 @@ pub(crate) fn member<'a>(object: &'a str, wanted: &str) -> Option<&'a str> {
 mod tests {
     use super::*;
 
-    fn members(text: &str) -> Result<Vec<String>, Broken> {
+    fn members(text: &str) -> Result<Vec<String>, JsonError> {
         let mut found = Vec::new();
         each_member(text, |name, value| {
             found.push(format!("{name}={value}"));
@@ -286,12 +286,12 @@ mod tests {
         let deep = format!("{{\"a\":{}{}}}", "[".repeat(1 << 20), "]".repeat(1 << 20));
         assert_eq!(members(&deep).map(|found| found.len()), Ok(1));
         assert!(
-            matches!(members("{\"a\":1,\n\"b\":}"), Err(Broken::Json(2, 5, _))),
+            matches!(members("{\"a\":1,\n\"b\":}"), Err(JsonError::Json(2, 5, _))),
             "{:?}",
             members("{\"a\":1,\n\"b\":}")
         );
-        assert!(matches!(members("[]"), Err(Broken::Json(..))));
-        assert!(matches!(members("{} x"), Err(Broken::Json(..))));
-        assert_eq!(each_element("[1]", |_| Err("no".to_owned())), Err(Broken::Said("no".to_owned())));
+        assert!(matches!(members("[]"), Err(JsonError::Json(..))));
+        assert!(matches!(members("{} x"), Err(JsonError::Json(..))));
+        assert_eq!(each_element("[1]", |_| Err("no".to_owned())), Err(JsonError::Said("no".to_owned())));
     }
 }

@@ -7,7 +7,7 @@ pub(crate) use crate::graph::links::Role;
 
 /// A send or receive parsed from a phrase such as `sends m1 to P2`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Told<'a> {
+pub(crate) struct MessagePhrase<'a> {
     /// The direction: [`Role::Sends`] or [`Role::Receives`].
     pub(crate) role: Role,
     /// The words that may form the message's name. Empty if the message is unnamed.
@@ -19,7 +19,7 @@ pub(crate) struct Told<'a> {
     pub(crate) is_delivery: bool,
 }
 
-impl<'a> Told<'a> {
+impl<'a> MessagePhrase<'a> {
     /// Returns the receiver of a send, or the sender of a receive.
     pub(crate) fn peer(&self) -> Option<&'a str> {
         if self.role == Role::Sends { self.to } else { self.from }
@@ -147,12 +147,12 @@ pub(crate) fn is_end(word: &str) -> bool {
 
 /// Parses words as a send or receive, or returns `None` if they have no such verb. `is_host` identifies host
 /// names, which are not used as message names.
-pub(crate) fn told<'a>(words: &[&'a str], is_host: impl Fn(&str) -> bool) -> Option<Told<'a>> {
+pub(crate) fn told<'a>(words: &[&'a str], is_host: impl Fn(&str) -> bool) -> Option<MessagePhrase<'a>> {
     let (at, role) =
         (0..).zip(words).find_map(|(at, word): (usize, _)| Some((at, verb(&word.to_lowercase())?)))?;
     let is_of = |all: &[&str], word: &str| all.iter().any(|it| it.eq_ignore_ascii_case(word));
     let is_delivery = words[at].to_lowercase().contains("deliver");
-    let mut told = Told { role, name: Vec::new(), from: None, to: None, is_delivery };
+    let mut told = MessagePhrase { role, name: Vec::new(), from: None, to: None, is_delivery };
     let (mut rest, mut is_over) = (&words[at + 1..], false);
     while let [word, behind @ ..] = rest {
         // In `sends message 2` and `sends vote 2 to 3`, the 2 identifies the message even if a host has that

@@ -6,10 +6,10 @@ use super::path::Target;
 use super::place::Owner;
 use super::{Checker, Typed, bare, start, words};
 use crate::declarations::fill;
-use crate::diagnostic::{Diagnostic, Spot};
-use crate::flow::{Holds, is_lazy};
+use crate::diagnostic::{Diagnostic, SourcePos};
+use crate::flow::{ReturnBorrows, is_lazy};
 use crate::impls::FROM;
-use crate::ir::{Ir, Site, Slot};
+use crate::ir::{Ir, CallSite, Slot};
 use crate::items::lifetimes;
 use crate::library::{Code, Signature};
 use crate::machine::dispatch::dispatch;
@@ -101,7 +101,7 @@ impl Checker<'_> {
     }
 
     /// Lowers `Default::default()` for the type `ty`.
-    pub(super) fn default_of(&mut self, ty: &Ty, at: Spot) -> Result<Typed, Diagnostic> {
+    pub(super) fn default_of(&mut self, ty: &Ty, at: SourcePos) -> Result<Typed, Diagnostic> {
         self.ask(ty, "Default", at);
         let id = self.type_id(ty);
         Ok(Typed { ir: Ir::Default(id, at), ty: ty.clone() })
@@ -128,7 +128,7 @@ impl Checker<'_> {
     }
 
     /// Checks a call of a closure stored in a variable or field.
-    fn call_value(&mut self, of: &Expr, args: &[&Expr], at: Spot) -> Result<Typed, Diagnostic> {
+    fn call_value(&mut self, of: &Expr, args: &[&Expr], at: SourcePos) -> Result<Typed, Diagnostic> {
         let placed = self.place(of)?;
         let mut ty = self.known(&placed.ty, at)?;
         while let Ty::Ref(_, to) = &ty {
@@ -160,7 +160,7 @@ impl Checker<'_> {
         Ok(Typed { ir: Ir::CallValue(placed.at, args, at), ty: *gives })
     }
 
-    pub(super) fn count(&self, given: usize, wanted: usize, what: &str, at: Spot) -> Result<(), Diagnostic> {
+    pub(super) fn count(&self, given: usize, wanted: usize, what: &str, at: SourcePos) -> Result<(), Diagnostic> {
         if given == wanted {
             return Ok(());
         }
@@ -177,7 +177,7 @@ impl Checker<'_> {
         of: &Signature,
         on: Option<&Ty>,
         turbofish: &[Ty],
-        at: Spot,
+        at: SourcePos,
     ) -> Result<Instance, Diagnostic> {
         let mut names: Vec<Name> = of.generics.clone();
         let mut types: Vec<Ty> = names.iter().map(|_| self.infer.fresh()).collect();
@@ -235,7 +235,7 @@ impl Checker<'_> {
         receiver: Option<Typed>,
         args: &[&Expr],
         want: Option<&Ty>,
-        at: Spot,
+        at: SourcePos,
     ) -> Result<Typed, Diagnostic> {
         let instance = self.instantiate(of, on, turbofish, at)?;
         let Instance { params, gives, .. } = &instance;
@@ -303,7 +303,7 @@ impl Checker<'_> {
     }
 
     /// Returns an "unsupported" error if an unresolved name may come from a glob import of an unknown module.
-    pub(super) fn of_unknown_glob(&self, name: &str, at: Spot) -> Option<Diagnostic> {
+    pub(super) fn of_unknown_glob(&self, name: &str, at: SourcePos) -> Option<Diagnostic> {
         let world = &self.declared.world;
         let is_known = |glob: &String| {
             world.types.contains_key(&**glob) || matches!(&**glob, "collections" | "super" | "crate" | "self")
@@ -313,15 +313,15 @@ impl Checker<'_> {
     }
 
     /// Creates the call-site metadata for a standard library function.
-    pub(super) fn site(&mut self, at: Spot, on: &Ty, gives: &Ty, name: &'static str) -> Site {
+    pub(super) fn site(&mut self, at: SourcePos, on: &Ty, gives: &Ty, name: &'static str) -> CallSite {
         let spare = if name == "Iter::peek" { self.temp(gives) } else { 0 };
-        Site {
+        CallSite {
             at,
             on: self.type_id(on),
             gives: self.type_id(gives),
             key: None,
             name,
-            holds: Holds::All,
+            holds: ReturnBorrows::All,
             may_hold_less: false,
             spare,
         }
@@ -334,7 +334,7 @@ impl Checker<'_> {
         args: Vec<Ir>,
         instance: &Instance,
         gives: &Ty,
-        at: Spot,
+        at: SourcePos,
     ) -> Result<Ir, Diagnostic> {
         let holds = self.holds(of, gives);
         Ok(match of.code {
@@ -355,7 +355,7 @@ impl Checker<'_> {
                 self.made.uses.calls.extend(self.declared.world.implementations(name, &of.name));
                 let key = Some(self.type_id(&Ty::Tuple(own.to_vec())));
                 let site = self.site(at, &instance.on.member(name, of_trait, &of.name), gives, "");
-                Ir::Native(dispatch, args, Box::new(Site { holds, key, ..site }))
+                Ir::Native(dispatch, args, Box::new(CallSite { holds, key, ..site }))
             }
             Code::Native(native, name) => {
                 if matches!(&*of.name, "into" | "from") {
@@ -369,38 +369,38 @@ impl Checker<'_> {
                     matches!(of.params.first(), Some(Ty::Ref(true, _))) && !name.starts_with("Iter");
                 let may_hold_less = is_mapping && has_references(gives)
                     || takes_out && instance.types.iter().any(has_references);
-                let site = Site { holds, may_hold_less, key, ..self.site(at, &instance.on, gives, name) };
+                let site = CallSite { holds, may_hold_less, key, ..self.site(at, &instance.on, gives, name) };
                 Ir::Native(native, args, Box::new(site))
             }
         })
     }
 
     /// Determines which arguments a call's result may borrow from, using `rustc`'s lifetime elision rules.
-    fn holds(&self, of: &Signature, gives: &Ty) -> Holds {
+    fn holds(&self, of: &Signature, gives: &Ty) -> ReturnBorrows {
         let is_lazy = |ty: &Ty| matches!(ty, Ty::Fn(..)) || matches!(ty, Ty::Named(name, _) if is_lazy(name));
         // Outside the string methods, a `&str` may be `'static`.
         let is_of_text = matches!(of.code, Code::Native(_, name) if name.starts_with("str::") || name.starts_with("String::"));
         let lends = |ty: &Ty| matches!(ty, Ty::Ref(_, to) if is_of_text || **to != Ty::Str) || is_lazy(ty);
         let gives = self.infer.full(gives);
         if !gives.any(&mut |ty| lends(ty)) {
-            return Holds::Nothing;
+            return ReturnBorrows::Nothing;
         }
         if let Code::Own(id) = of.code
             && lifetimes::may_lend_less(self.declared.bodies[id as usize].sig, of.lenders)
         {
-            return Holds::AtMost(of.lenders);
+            return ReturnBorrows::AtMost(of.lenders);
         }
         match of.params.first() {
-            _ if matches!(of.code, Code::Own(_) | Code::Trait) => Holds::Of(of.lenders),
+            _ if matches!(of.code, Code::Own(_) | Code::Trait) => ReturnBorrows::Of(of.lenders),
             Some(Ty::Ref(..)) if of.has_self => {
                 if of.gives.any(&mut |ty| lends(ty)) {
-                    Holds::First
+                    ReturnBorrows::First
                 } else {
-                    Holds::Inner
+                    ReturnBorrows::Inner
                 }
             }
-            _ if gives.any(&mut |ty| is_lazy(ty)) => Holds::All,
-            _ => Holds::Values,
+            _ if gives.any(&mut |ty| is_lazy(ty)) => ReturnBorrows::All,
+            _ => ReturnBorrows::Values,
         }
     }
 }

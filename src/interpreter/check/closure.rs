@@ -2,16 +2,16 @@
 
 use std::cell::Cell;
 
-use super::{Checker, Inside, Typed, start};
-use crate::diagnostic::{Diagnostic, Spot};
+use super::{Checker, ClosureScope, Typed, start};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::flow::named_fields;
-use crate::ir::{Ir, Lambda, Pat, Taken, Taking};
+use crate::ir::{Ir, Lambda, Pat, Capture, CaptureMode};
 use crate::items::unknown;
 use crate::types::Ty;
 
 impl Checker<'_> {
     pub(super) fn closure(&mut self, of: &syn::ExprClosure, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
-        let at = Spot::from(of.or1_token.span);
+        let at = SourcePos::from(of.or1_token.span);
         if of.asyncness.is_some() {
             return Err(unknown(at, "async"));
         }
@@ -49,7 +49,7 @@ impl Checker<'_> {
         }
         let names = self.names.len();
         let first = self.slots.len() as u16;
-        self.closures.push(Inside {
+        self.closures.push(ClosureScope {
             names,
             is_move: of.capture.is_some(),
             taken: Vec::new(),
@@ -71,13 +71,13 @@ impl Checker<'_> {
         let taken = inside.taken.iter().map(|&(outer, inner)| {
             let ty = self.infer.full(&self.slots[usize::from(outer)].ty);
             let how = match self.has(&ty, "Copy") {
-                _ if !inside.is_move => Taking::Lend,
-                true => Taking::Copy,
-                false => Taking::Move,
+                _ if !inside.is_move => CaptureMode::Lend,
+                true => CaptureMode::Copy,
+                false => CaptureMode::Move,
             };
             let ways = named.iter().filter(|(slot, _)| *slot == usize::from(inner));
             let fields = ways.map(|(_, way)| self.taken_field(&ty, way)).collect::<Option<_>>();
-            Taken { outer, inner, how, fields: fields.unwrap_or_default() }
+            Capture { outer, inner, how, fields: fields.unwrap_or_default() }
         });
         let taken = taken.collect();
         let own = first..self.slots.len() as u16;
@@ -88,7 +88,7 @@ impl Checker<'_> {
 
     /// Returns how a `move` closure captures the field at the path `way`. Returns `None` unless the path is
     /// non-empty and passes only through structs and tuples.
-    fn taken_field(&self, whole: &Ty, way: &[u16]) -> Option<(Vec<u16>, Taking)> {
+    fn taken_field(&self, whole: &Ty, way: &[u16]) -> Option<(Vec<u16>, CaptureMode)> {
         let mut ty = whole.clone();
         for part in way.iter().map(|part| usize::from(*part)) {
             ty = match &ty {
@@ -100,7 +100,7 @@ impl Checker<'_> {
             };
         }
         (!way.is_empty())
-            .then(|| (way.to_vec(), if self.has(&ty, "Copy") { Taking::Copy } else { Taking::Move }))
+            .then(|| (way.to_vec(), if self.has(&ty, "Copy") { CaptureMode::Copy } else { CaptureMode::Move }))
     }
 
     fn closure_body(

@@ -3,11 +3,11 @@
 
 use syn::Expr;
 
-use super::{Checker, Pending, Typed, bare, start};
+use super::{Checker, Obligation, Typed, bare, start};
 use crate::builtin::STRING;
-use crate::diagnostic::{Diagnostic, Spot};
-use crate::flow::Holds;
-use crate::ir::{At, Ir, Math, Site};
+use crate::diagnostic::{Diagnostic, SourcePos};
+use crate::flow::ReturnBorrows;
+use crate::ir::{PlaceExpr, Ir, Math, CallSite};
 use crate::types::Ty;
 use crate::value::Value;
 
@@ -18,7 +18,7 @@ impl Checker<'_> {
         let wanted = key.clone().to(false);
         let value = self.expr(of, Some(&wanted))?;
         if self.infer.full(&value.ty) == Ty::Str.to(false) {
-            self.pending.push(Pending { ty: key.clone(), of: Ty::named("Text", []), at: start(of) });
+            self.pending.push(Obligation { ty: key.clone(), of: Ty::named("Text", []), at: start(of) });
             return Ok(value.ir);
         }
         if self.look(key).is("Vec") && matches!(self.infer.full(&value.ty).pointee(), Ty::Slice(_)) {
@@ -49,8 +49,8 @@ impl Checker<'_> {
             };
             let ty = Ty::named(kind, [key.clone()]);
             let (range, slot) = (self.fit(value, &ty, at)?, self.temp(&ty));
-            steps.push(Ir::Set(At::Slot(slot), Box::new(range), at));
-            let bound = |part| Some(Ir::Move(At::Part(Box::new(At::Slot(slot)), part), at));
+            steps.push(Ir::Set(PlaceExpr::Slot(slot), Box::new(range), at));
+            let bound = |part| Some(Ir::Move(PlaceExpr::Part(Box::new(PlaceExpr::Slot(slot)), part), at));
             bounds = [bound(0), bound(1).filter(|_| kind != "RangeFrom")];
             kind == "RangeInclusive"
         };
@@ -60,9 +60,9 @@ impl Checker<'_> {
     }
 
     /// Builds a call to a native function whose result borrows nothing. `name` has the form `String::add`.
-    pub(super) fn native(&mut self, name: &'static str, args: Vec<Ir>, gives: Ty, at: Spot) -> Typed {
+    pub(super) fn native(&mut self, name: &'static str, args: Vec<Ir>, gives: Ty, at: SourcePos) -> Typed {
         let code = name.split_once("::").and_then(|(of, name)| crate::natives::find(of, name));
-        let site = Site { holds: Holds::Nothing, ..self.site(at, &gives, &gives, name) };
+        let site = CallSite { holds: ReturnBorrows::Nothing, ..self.site(at, &gives, &gives, name) };
         Typed { ir: Ir::Native(code.expect("it is there"), args, Box::new(site)), ty: gives }
     }
 
@@ -81,7 +81,7 @@ impl Checker<'_> {
         math: Math,
         left: Typed,
         right: &Expr,
-        at: Spot,
+        at: SourcePos,
     ) -> Result<Typed, Diagnostic> {
         let Ty::Ref(_, set) = self.look(&left.ty) else {
             let more = self.value(right, &Ty::Str.to(false))?;
@@ -93,7 +93,7 @@ impl Checker<'_> {
         };
         self.ask(&items[0], "Clone", at);
         let key = set.is("BTreeSet").then(|| self.type_id(&items[0]));
-        let site = Site { holds: Holds::Nothing, key, ..self.site(at, &set, &set, name) };
+        let site = CallSite { holds: ReturnBorrows::Nothing, key, ..self.site(at, &set, &set, name) };
         Ok(Typed {
             ir: Ir::Native(crate::natives::SET_OPERATOR, vec![left.ir, other], Box::new(site)),
             ty: set,

@@ -2,10 +2,10 @@
 
 use syn::{Expr, Item, Stmt};
 
-use super::place::Placed;
+use super::place::TypedPlace;
 use super::{Checker, Typed, bare, start};
-use crate::diagnostic::{Diagnostic, Spot};
-use crate::ir::{Arm, At, Binding, End, Ir, Pat};
+use crate::diagnostic::{Diagnostic, SourcePos};
+use crate::ir::{Arm, PlaceExpr, Binding, ScopeEnd, Ir, Pat};
 use crate::types::Ty;
 
 impl Checker<'_> {
@@ -58,11 +58,11 @@ impl Checker<'_> {
                     never_ends |= is_never;
                     if local.init.is_none() {
                         // In a loop, each iteration declares a new variable.
-                        ends.push(End { after: steps.len(), slots: before as u16..self.slots.len() as u16 });
+                        ends.push(ScopeEnd { after: steps.len(), slots: before as u16..self.slots.len() as u16 });
                     }
                     if is_used_up(local) {
                         // The last slot is the variable itself.
-                        ends.push(End {
+                        ends.push(ScopeEnd {
                             after: steps.len(),
                             slots: before as u16..(self.slots.len() as u16).saturating_sub(1),
                         });
@@ -100,7 +100,7 @@ impl Checker<'_> {
                     never_ends |= self.diverges || self.look(&value.ty) == Ty::Never;
                     let ir =
                         if semicolon.is_none() { self.fit(value, &Ty::unit(), start(of))? } else { value.ir };
-                    ends.push(End { after: steps.len(), slots: before as u16..self.slots.len() as u16 });
+                    ends.push(ScopeEnd { after: steps.len(), slots: before as u16..self.slots.len() as u16 });
                     steps.push(ir);
                 }
                 Stmt::Macro(of) => {
@@ -141,7 +141,7 @@ impl Checker<'_> {
         }
         // A function's result is checked for dangling references where it is returned.
         if !self.body.is_some_and(|body| std::ptr::eq(body, block)) {
-            ends.push(End {
+            ends.push(ScopeEnd {
                 after: steps.len() - 1,
                 slots: first as u16..extended.unwrap_or(self.slots.len()) as u16,
             });
@@ -184,11 +184,11 @@ impl Checker<'_> {
         {
             let mut value = self.expr(&init.expr, Some(&ty))?;
             // Without a type annotation, a `&mut` is moved rather than reborrowed.
-            if let (Ir::Copy(At::Slot(slot), spot), true) =
+            if let (Ir::Copy(PlaceExpr::Slot(slot), spot), true) =
                 (&value.ir, self.closures.is_empty() && !matches!(local.pat, syn::Pat::Type(_)))
                 && matches!(self.look(&value.ty), Ty::Ref(true, _))
             {
-                value.ir = Ir::Move(At::Slot(*slot), *spot);
+                value.ir = Ir::Move(PlaceExpr::Slot(*slot), *spot);
             }
             let is_never = self.look(&value.ty) == Ty::Never;
             if is_never && matches!(self.look(&ty), Ty::Var(_)) {
@@ -199,7 +199,7 @@ impl Checker<'_> {
             self.slots[usize::from(slot)].changes =
                 self.changes && matches!(bare(&init.expr), Expr::Closure(_));
             self.names.push((name.ident.to_string(), slot));
-            return Ok((Ir::Set(At::Slot(slot), Box::new(ir), at), is_never || self.diverges));
+            return Ok((Ir::Set(PlaceExpr::Slot(slot), Box::new(ir), at), is_never || self.diverges));
         }
         let placed = self.scrutinee(&init.expr, Some(&ty))?;
         let scope = self.names.len();
@@ -228,7 +228,7 @@ impl Checker<'_> {
     }
 
     /// Lowers the expression that a pattern is matched against to a place, using a temporary if necessary.
-    pub(super) fn scrutinee(&mut self, of: &Expr, want: Option<&Ty>) -> Result<Placed, Diagnostic> {
+    pub(super) fn scrutinee(&mut self, of: &Expr, want: Option<&Ty>) -> Result<TypedPlace, Diagnostic> {
         let placed = match bare(of) {
             Expr::Path(_) | Expr::Field(_) | Expr::Index(_) | Expr::Unary(_) => self.place(of)?,
             _ => {
@@ -310,7 +310,7 @@ impl Checker<'_> {
     }
 
     /// Coerces two branches to a common type. Returns that type and the IR of both.
-    fn join(&mut self, a: Typed, b: Typed, at: Spot) -> Result<(Ty, Ir, Ir), Diagnostic> {
+    fn join(&mut self, a: Typed, b: Typed, at: SourcePos) -> Result<(Ty, Ir, Ir), Diagnostic> {
         if self.look(&a.ty) == Ty::Never {
             return Ok((b.ty, a.ir, b.ir));
         }
@@ -324,7 +324,7 @@ impl Checker<'_> {
     }
 
     pub(super) fn match_arms(&mut self, of: &syn::ExprMatch, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
-        let at = Spot::from(of.match_token.span);
+        let at = SourcePos::from(of.match_token.span);
         let placed = self.scrutinee(&of.expr, None)?;
         self.inferred(&placed.ty, start(&of.expr))?;
         let mut arms: Vec<Arm> = Vec::new();
@@ -395,7 +395,7 @@ impl Checker<'_> {
 
     /// Checks the `?` operator and lowers it to a `match`.
     pub(super) fn question(&mut self, of: &syn::ExprTry) -> Result<Typed, Diagnostic> {
-        let at = Spot::from(of.question_token.span);
+        let at = SourcePos::from(of.question_token.span);
         let value = self.expr(&of.expr, None)?;
         let ty = self.known(&value.ty, start(&of.expr))?;
         let gives = self.closures.last().map_or(&self.gives, |closure| &closure.gives).clone();
@@ -427,17 +427,17 @@ impl Checker<'_> {
         // Give the slot only the error's type, since the returned value borrows nothing from the success
         // value.
         let error = self.temp(args.get(1).unwrap_or(&Ty::unit()));
-        let value = At::Temp(rest, Box::new(value.ir));
+        let value = PlaceExpr::Temp(rest, Box::new(value.ir));
         let arms = vec![
             Arm {
                 pat: Pat::Variant(good, vec![(0, Pat::Bind(slot, Binding::Move, None))]),
                 guard: None,
-                body: Ir::Move(At::Slot(slot), at),
+                body: Ir::Move(PlaceExpr::Slot(slot), at),
             },
             Arm {
                 pat: Pat::Bind(error, Binding::Move, None),
                 guard: None,
-                body: Ir::Return(Box::new(self.raised(Ir::Move(At::Slot(error), at), &ty, &wanted, at))),
+                body: Ir::Return(Box::new(self.raised(Ir::Move(PlaceExpr::Slot(error), at), &ty, &wanted, at))),
             },
         ];
         Ok(Typed { ir: Ir::Match(value, arms, at), ty: args[0].clone() })
@@ -445,7 +445,7 @@ impl Checker<'_> {
 }
 
 /// Returns the position of a block's tail expression, or of its closing brace if it has none.
-pub(super) fn last_line(block: &syn::Block) -> Spot {
+pub(super) fn last_line(block: &syn::Block) -> SourcePos {
     match block.stmts.last() {
         Some(Stmt::Expr(of, None)) => start(of),
         _ => block.brace_token.span.close().into(),

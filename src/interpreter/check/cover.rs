@@ -9,7 +9,7 @@ use crate::value::Value;
 
 /// The outermost constructor of a value, as used in exhaustiveness checking.
 #[derive(Clone, Debug, PartialEq)]
-enum Head {
+enum Constructor {
     /// An enum variant, or the single constructor of a struct, tuple or reference.
     Variant(u16),
     Bool(bool),
@@ -66,7 +66,7 @@ impl Checker<'_> {
         let is_blocked = |variant: usize| {
             levels > 0
                 && self
-                    .parts_of(&Head::Variant(variant as u16), ty)
+                    .parts_of(&Constructor::Variant(variant as u16), ty)
                     .iter()
                     .any(|part| self.is_uninhabited(part, levels - 1))
         };
@@ -81,16 +81,16 @@ impl Checker<'_> {
     }
 
     /// Returns all constructors of a type, with integer ranges split at the boundaries of the patterns.
-    fn heads(&self, ty: &Ty, rows: &[Vec<Pat>]) -> Vec<Head> {
+    fn heads(&self, ty: &Ty, rows: &[Vec<Pat>]) -> Vec<Constructor> {
         match ty {
-            Ty::Bool => vec![Head::Bool(true), Head::Bool(false)],
+            Ty::Bool => vec![Constructor::Bool(true), Constructor::Bool(false)],
             Ty::Int(int) => spans(rows, int.min(), int.max()),
             _ if ty.is(CHAR) => [spans(rows, 0, 0xD7FF), spans(rows, 0xE000, 0x10_FFFF)].concat(),
             Ty::Named(name, _) => match self.declared.world.types.get(name) {
                 Some(own) if own.is_enum => {
-                    (0..own.variants.len()).map(|place| Head::Variant(place as u16)).collect()
+                    (0..own.variants.len()).map(|place| Constructor::Variant(place as u16)).collect()
                 }
-                _ => vec![Head::Variant(0)],
+                _ => vec![Constructor::Variant(0)],
             },
             Ty::Array(_, length) => {
                 // Elements that no pattern names are interchangeable, so one represents them all.
@@ -98,7 +98,7 @@ impl Checker<'_> {
                     Pat::List(front, _, back) => (front.len().max(most.0), back.len().max(most.1)),
                     _ => most,
                 });
-                vec![Head::List((*length).min(front + back + 1), false)]
+                vec![Constructor::List((*length).min(front + back + 1), false)]
             }
             Ty::Slice(_) => {
                 let longest = rows.iter().map(|row| match &row[0] {
@@ -107,49 +107,49 @@ impl Checker<'_> {
                 });
                 let longest = longest.max().unwrap_or(0);
                 (0..=longest)
-                    .map(|length| Head::List(length, false))
-                    .chain([Head::List(longest + 1, true)])
+                    .map(|length| Constructor::List(length, false))
+                    .chain([Constructor::List(longest + 1, true)])
                     .collect()
             }
             Ty::Ref(_, to) if **to == Ty::Str => {
                 let texts = rows.iter().filter_map(|row| match &row[0] {
-                    Pat::Value(Value::Str(text)) => Some(Head::Text(Some(text.clone()))),
+                    Pat::Value(Value::Str(text)) => Some(Constructor::Text(Some(text.clone()))),
                     _ => None,
                 });
-                texts.chain([Head::Text(None)]).collect()
+                texts.chain([Constructor::Text(None)]).collect()
             }
-            _ => vec![Head::Variant(0)],
+            _ => vec![Constructor::Variant(0)],
         }
     }
 
-    fn parts_of(&self, head: &Head, ty: &Ty) -> Vec<Ty> {
+    fn parts_of(&self, head: &Constructor, ty: &Ty) -> Vec<Ty> {
         match (head, ty) {
-            (Head::List(length, _), Ty::Slice(of) | Ty::Array(of, _)) => vec![(**of).clone(); *length],
-            (Head::Variant(_), Ty::Tuple(parts)) => parts.clone(),
-            (Head::Variant(_), Ty::Ref(_, to)) => vec![(**to).clone()],
-            (Head::Variant(variant), Ty::Named(name, _)) if self.declared.world.types.contains_key(name) => {
+            (Constructor::List(length, _), Ty::Slice(of) | Ty::Array(of, _)) => vec![(**of).clone(); *length],
+            (Constructor::Variant(_), Ty::Tuple(parts)) => parts.clone(),
+            (Constructor::Variant(_), Ty::Ref(_, to)) => vec![(**to).clone()],
+            (Constructor::Variant(variant), Ty::Named(name, _)) if self.declared.world.types.contains_key(name) => {
                 self.fields(ty, name, usize::from(*variant)).into_iter().map(|(_, ty)| ty).collect()
             }
             _ => Vec::new(),
         }
     }
 
-    fn show_head(&self, head: &Head, ty: &Ty, parts: &[String]) -> String {
+    fn show_head(&self, head: &Constructor, ty: &Ty, parts: &[String]) -> String {
         let list = parts.join(", ");
         match (head, ty) {
-            (Head::Bool(value), _) => value.to_string(),
-            (Head::Numbers(low, high), Ty::Int(_)) if low == high => low.to_string(),
-            (Head::Numbers(low, high), Ty::Int(int)) => match (*low == int.min(), *high == int.max()) {
+            (Constructor::Bool(value), _) => value.to_string(),
+            (Constructor::Numbers(low, high), Ty::Int(_)) if low == high => low.to_string(),
+            (Constructor::Numbers(low, high), Ty::Int(int)) => match (*low == int.min(), *high == int.max()) {
                 (true, true) => "_".to_owned(),
                 (_, true) => format!("{low}.."),
                 _ => format!("{low}..={high}"),
             },
-            (Head::List(_, true), _) => format!("[{list}, ..]"),
-            (Head::List(shown, _), Ty::Array(_, length)) if shown < length => "_".to_owned(),
-            (Head::List(..), _) => format!("[{list}]"),
-            (Head::Variant(_), Ty::Ref(..)) => format!("&{list}"),
-            (Head::Variant(_), Ty::Tuple(_)) => format!("({list})"),
-            (Head::Variant(variant), Ty::Named(name, _)) => match self.declared.world.types.get(name) {
+            (Constructor::List(_, true), _) => format!("[{list}, ..]"),
+            (Constructor::List(shown, _), Ty::Array(_, length)) if shown < length => "_".to_owned(),
+            (Constructor::List(..), _) => format!("[{list}]"),
+            (Constructor::Variant(_), Ty::Ref(..)) => format!("&{list}"),
+            (Constructor::Variant(_), Ty::Tuple(_)) => format!("({list})"),
+            (Constructor::Variant(variant), Ty::Named(name, _)) => match self.declared.world.types.get(name) {
                 Some(own) => {
                     let variant = &own.variants[usize::from(*variant)];
                     let path = if own.is_enum && own.at.line > 0 {
@@ -171,7 +171,7 @@ impl Checker<'_> {
 }
 
 /// Splits the range `min..=max` at the boundaries of the patterns in the first column.
-fn spans(rows: &[Vec<Pat>], min: i128, max: i128) -> Vec<Head> {
+fn spans(rows: &[Vec<Pat>], min: i128, max: i128) -> Vec<Constructor> {
     let mut cuts = vec![min, max + 1];
     for row in rows {
         let (low, high) = bounds(&row[0], min, max);
@@ -179,7 +179,7 @@ fn spans(rows: &[Vec<Pat>], min: i128, max: i128) -> Vec<Head> {
     }
     cuts.sort_unstable();
     cuts.dedup();
-    cuts.windows(2).map(|two| Head::Numbers(two[0], two[1] - 1)).collect()
+    cuts.windows(2).map(|two| Constructor::Numbers(two[0], two[1] - 1)).collect()
 }
 
 /// Returns the pattern with its bindings removed.
@@ -230,7 +230,7 @@ fn bounds(pat: &Pat, min: i128, max: i128) -> (i128, i128) {
 
 /// Specialises a pattern row for the constructor `head`, expanding its fields into columns. Returns `None` if
 /// the row cannot match that constructor.
-fn narrow(row: &[Pat], head: &Head, width: usize) -> Option<Vec<Pat>> {
+fn narrow(row: &[Pat], head: &Constructor, width: usize) -> Option<Vec<Pat>> {
     let fill = |parts: &[(u16, Pat)]| {
         let mut columns = vec![Pat::Any; width];
         for (place, pat) in parts {
@@ -240,22 +240,22 @@ fn narrow(row: &[Pat], head: &Head, width: usize) -> Option<Vec<Pat>> {
     };
     let columns = match (&row[0], head) {
         (Pat::Any, _) => vec![Pat::Any; width],
-        (Pat::Value(Value::Bool(value)), Head::Bool(it)) if value == it => Vec::new(),
-        (Pat::Value(Value::Int(_)) | Pat::Range(..), Head::Numbers(low, high)) => {
+        (Pat::Value(Value::Bool(value)), Constructor::Bool(it)) if value == it => Vec::new(),
+        (Pat::Value(Value::Int(_)) | Pat::Range(..), Constructor::Numbers(low, high)) => {
             let (from, to) = bounds(&row[0], *low, *high);
             if from <= *low && *high <= to { Vec::new() } else { return None }
         }
-        (Pat::Value(Value::Str(text)), Head::Text(Some(it))) if text == it => Vec::new(),
-        (Pat::Value(Value::Variant(tag, parts)), Head::Variant(it)) if tag == it && parts.len() == width => {
+        (Pat::Value(Value::Str(text)), Constructor::Text(Some(it))) if text == it => Vec::new(),
+        (Pat::Value(Value::Variant(tag, parts)), Constructor::Variant(it)) if tag == it && parts.len() == width => {
             parts.iter().cloned().map(Pat::Value).collect()
         }
-        (Pat::Variant(tag, parts), Head::Variant(it)) if tag == it => fill(parts),
-        (Pat::Parts(parts), Head::Variant(_)) => fill(parts),
-        (Pat::Deref(inner), Head::Variant(_)) => vec![(**inner).clone()],
-        (Pat::List(front, between, back), Head::List(length, _)) => {
+        (Pat::Variant(tag, parts), Constructor::Variant(it)) if tag == it => fill(parts),
+        (Pat::Parts(parts), Constructor::Variant(_)) => fill(parts),
+        (Pat::Deref(inner), Constructor::Variant(_)) => vec![(**inner).clone()],
+        (Pat::List(front, between, back), Constructor::List(length, _)) => {
             let least = front.len() + back.len();
             if *length < least
-                || between.is_none() && (*length > least || matches!(head, Head::List(_, true)))
+                || between.is_none() && (*length > least || matches!(head, Constructor::List(_, true)))
             {
                 return None;
             }

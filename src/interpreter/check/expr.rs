@@ -2,11 +2,11 @@
 
 use syn::Expr;
 
-use super::place::{Owner, Placed};
+use super::place::{Owner, TypedPlace};
 use super::{Checker, Typed, bare, start, words};
 use crate::builtin::{BOUNDS, CHAR, FLOAT, FLOAT32};
-use crate::diagnostic::{Diagnostic, Spot};
-use crate::ir::{At, Ir, Lent};
+use crate::diagnostic::{Diagnostic, SourcePos};
+use crate::ir::{PlaceExpr, Ir, BorrowKind};
 use crate::items::unknown;
 use crate::types::{Int, Ty};
 use crate::value::Value;
@@ -332,7 +332,7 @@ impl Checker<'_> {
         if let Expr::Infer(_) = bare(&assign.left) {
             let mut value = self.expr(&assign.right, None)?;
             if let Ir::Move(place, at) = value.ir {
-                value.ir = Ir::Borrow(place, Lent::Shared, at);
+                value.ir = Ir::Borrow(place, BorrowKind::Shared, at);
             }
             return Ok(Typed {
                 ir: Ir::Block(vec![value.ir, Ir::List(Vec::new())], Vec::new()),
@@ -389,7 +389,7 @@ impl Checker<'_> {
             refuse_destructuring(place)?;
             placed.push(if let Expr::Infer(_) = place {
                 let ty = self.infer.fresh();
-                Placed { at: At::Slot(self.temp(&ty)), ty, owner: Owner::Nobody }
+                TypedPlace { at: PlaceExpr::Slot(self.temp(&ty)), ty, owner: Owner::Nobody }
             } else {
                 self.place(place)?
             });
@@ -397,10 +397,10 @@ impl Checker<'_> {
         let ty = Ty::Tuple(placed.iter().map(|it| it.ty.clone()).collect());
         let value = self.value(value, &ty)?;
         let slot = self.temp(&ty);
-        let mut steps = vec![Ir::Set(At::Slot(slot), Box::new(value), Spot::default())];
+        let mut steps = vec![Ir::Set(PlaceExpr::Slot(slot), Box::new(value), SourcePos::default())];
         for (part, (placed, place)) in placed.into_iter().zip(&places.elems).enumerate() {
             self.may_change(&placed, place, "assign to")?;
-            let from = At::Part(Box::new(At::Slot(slot)), part as u16);
+            let from = PlaceExpr::Part(Box::new(PlaceExpr::Slot(slot)), part as u16);
             steps.push(Ir::Set(placed.at, Box::new(Ir::Move(from, start(place))), start(place)));
         }
         steps.push(Ir::List(Vec::new()));
@@ -408,7 +408,7 @@ impl Checker<'_> {
     }
 
     fn reference(&mut self, reference: &syn::ExprReference, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
-        let at = Spot::from(reference.and_token.span);
+        let at = SourcePos::from(reference.and_token.span);
         let is_mutable = reference.mutability.is_some();
         let inner = match want.map(|want| self.look(want)) {
             Some(Ty::Ref(_, to)) => Some(*to),
@@ -436,14 +436,14 @@ impl Checker<'_> {
         if is_mutable {
             self.may_change(&placed, &reference.expr, "borrow")?;
             // Each `&mut` borrow of a constant gets a fresh copy.
-            if let At::Static(slot) = placed.at {
+            if let PlaceExpr::Static(slot) = placed.at {
                 let value = Ir::Const(self.made.statics[usize::from(slot)].clone());
-                let at_temp = At::Temp(self.temp(&placed.ty), Box::new(value));
-                return Ok(Typed { ir: Ir::Borrow(at_temp, Lent::Mutable, at), ty: placed.ty.to(true) });
+                let at_temp = PlaceExpr::Temp(self.temp(&placed.ty), Box::new(value));
+                return Ok(Typed { ir: Ir::Borrow(at_temp, BorrowKind::Mutable, at), ty: placed.ty.to(true) });
             }
         }
         let lent =
-            if self.look(&placed.ty) == Ty::Str && !is_mutable { Lent::Text } else { Lent::of(is_mutable) };
+            if self.look(&placed.ty) == Ty::Str && !is_mutable { BorrowKind::Text } else { BorrowKind::of(is_mutable) };
         let place = if is_mutable { placed.at } else { self.promoted(placed.at) };
         Ok(Typed { ir: Ir::Borrow(place, lent, at), ty: placed.ty.to(is_mutable) })
     }

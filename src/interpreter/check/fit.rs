@@ -2,13 +2,13 @@
 
 use super::{Checker, Typed};
 use crate::builtin::{FLOAT, FLOAT32, STRING};
-use crate::diagnostic::{Diagnostic, Spot};
-use crate::ir::{At, Ir, Lent};
+use crate::diagnostic::{Diagnostic, SourcePos};
+use crate::ir::{PlaceExpr, Ir, BorrowKind};
 use crate::types::Ty;
 
 impl Checker<'_> {
     /// Coerces a value to the type `to`, or returns a type mismatch error.
-    pub(super) fn fit(&mut self, value: Typed, to: &Ty, at: Spot) -> Result<Ir, Diagnostic> {
+    pub(super) fn fit(&mut self, value: Typed, to: &Ty, at: SourcePos) -> Result<Ir, Diagnostic> {
         let (from, wanted) = (self.look(&value.ty), self.look(to));
         let is_right = match (&from, &wanted) {
             // The never type coerces to any type.
@@ -53,7 +53,7 @@ impl Checker<'_> {
         value: Typed,
         (a, b): (&Ty, &Ty),
         (is_mutable, to): (bool, &Ty),
-        at: Spot,
+        at: SourcePos,
     ) -> Result<Ir, Diagnostic> {
         let found = value.ty.clone();
         let (mut value, mut a, b) = (value, self.look(a), self.look(b));
@@ -74,7 +74,7 @@ impl Checker<'_> {
                     let outer = self.follow(placed).expect("it is a reference");
                     let inner = self.follow(outer).expect("it is a reference");
                     a = self.look(&inner.ty);
-                    let lent = if a == Ty::Str && !is_mutable { Lent::Text } else { Lent::of(is_mutable) };
+                    let lent = if a == Ty::Str && !is_mutable { BorrowKind::Text } else { BorrowKind::of(is_mutable) };
                     value = Typed { ir: Ir::Borrow(inner.at, lent, at), ty: inner.ty.to(is_mutable) };
                 }
                 (Ty::Named(name, args), _)
@@ -88,10 +88,10 @@ impl Checker<'_> {
                 (string, Ty::Str) if string.is(STRING) && !is_mutable => {
                     let place = match value.ir {
                         Ir::Borrow(place, ..) => place,
-                        Ir::Copy(place, _) => At::Deref(Box::new(place)),
-                        _ => At::Deref(Box::new(self.put(value).at)),
+                        Ir::Copy(place, _) => PlaceExpr::Deref(Box::new(place)),
+                        _ => PlaceExpr::Deref(Box::new(self.put(value).at)),
                     };
-                    return Ok(Ir::Borrow(place, Lent::Text, at));
+                    return Ok(Ir::Borrow(place, BorrowKind::Text, at));
                 }
                 (Ty::Array(of, _), Ty::Slice(_)) => a = Ty::Slice(of.clone()),
                 _ => break,
@@ -102,8 +102,8 @@ impl Checker<'_> {
         }
         Ok(match (value.ir, self.look(&value.ty)) {
             // A `&mut` coerced to `&` is reborrowed as shared: `net.send(next(net))`.
-            (Ir::Copy(slot @ At::Slot(_), spot), Ty::Ref(true, _)) if !is_mutable => {
-                Ir::Borrow(At::Deref(Box::new(slot)), Lent::Shared, spot)
+            (Ir::Copy(slot @ PlaceExpr::Slot(_), spot), Ty::Ref(true, _)) if !is_mutable => {
+                Ir::Borrow(PlaceExpr::Deref(Box::new(slot)), BorrowKind::Shared, spot)
             }
             (ir, _) => ir,
         })
@@ -141,7 +141,7 @@ impl Checker<'_> {
     }
 
     /// Builds a "mismatched types" error with the most likely fix.
-    pub(super) fn mismatch(&self, expected: &Ty, found: &Ty, at: Spot) -> Diagnostic {
+    pub(super) fn mismatch(&self, expected: &Ty, found: &Ty, at: SourcePos) -> Diagnostic {
         let (a, b) = (self.look(expected), self.look(found));
         let (shown_a, shown_b) = (self.show(&a), self.show(&b));
         let has = |ty: &Ty, float| self.infer.full(ty).any(&mut |part| part.is(float));

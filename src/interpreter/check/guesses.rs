@@ -3,8 +3,8 @@
 
 use std::cell::{Cell, RefCell};
 
-use super::{Checker, Made, function};
-use crate::diagnostic::{Diagnostic, Spot};
+use super::{Checker, ProgramTables, function};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::impls::INTEGER;
 use crate::ir::Function;
 use crate::items::{Body, Declared, Mode};
@@ -22,7 +22,7 @@ const MAX_PASSES: usize = 16;
 #[derive(Default)]
 pub(super) struct Learnt {
     /// The position of the `[` of each overloaded index expression that is mutated, and so needs `IndexMut`.
-    pub(super) changed_indices: RefCell<Vec<Spot>>,
+    pub(super) changed_indices: RefCell<Vec<SourcePos>>,
     /// Whether any closure has a parameter of unknown type.
     has_untyped: bool,
     /// Whether this pass skips the bodies of closures with untyped parameters, to infer the types from their
@@ -30,9 +30,9 @@ pub(super) struct Learnt {
     is_probing: bool,
     /// For each closure skipped in this pass: its position, its parameter types as a tuple, and a snapshot of
     /// those types when it was skipped.
-    skipped: Vec<(Spot, Ty, Ty)>,
+    skipped: Vec<(SourcePos, Ty, Ty)>,
     /// Closure parameter types inferred from calls, keyed by the closure's position.
-    closures: Vec<(Spot, Ty)>,
+    closures: Vec<(SourcePos, Ty)>,
 }
 
 /// The inference choices made in one attempt to check a function.
@@ -76,7 +76,7 @@ impl Checker<'_> {
             return Ok(false);
         }
         self.made.learnt.has_untyped = true;
-        let (at, all) = (Spot::from(closure.or1_token.span), Ty::Tuple(params.to_vec()));
+        let (at, all) = (SourcePos::from(closure.or1_token.span), Ty::Tuple(params.to_vec()));
         if let Some((_, learnt)) = self.made.learnt.closures.iter().find(|(known, _)| *known == at) {
             let learnt = learnt.map(&mut |part| match part {
                 Ty::Var(_) => Some(self.infer.fresh()),
@@ -118,11 +118,11 @@ impl Checker<'_> {
 /// Type-checks a function, retrying with other inference guesses if it fails.
 pub(super) fn check(
     declared: &Declared<'_>,
-    made: &mut Made,
+    made: &mut ProgramTables,
     body: &Body<'_>,
 ) -> Result<Function, Diagnostic> {
     let (lambdas, types, statics) = (made.lambdas.len(), made.types.len(), made.statics.len());
-    let pass = |made: &mut Made, attempt: u32| loop {
+    let pass = |made: &mut ProgramTables, attempt: u32| loop {
         made.lambdas.truncate(lambdas);
         made.types.truncate(types);
         made.statics.truncate(statics);
@@ -163,8 +163,8 @@ pub(super) fn check(
 
 /// Tries each combination of inference guesses. If all fail, returns the error on the latest line.
 fn guess(
-    made: &mut Made,
-    pass: &impl Fn(&mut Made, u32) -> Result<Function, Diagnostic>,
+    made: &mut ProgramTables,
+    pass: &impl Fn(&mut ProgramTables, u32) -> Result<Function, Diagnostic>,
 ) -> Result<Function, Diagnostic> {
     let mut furthest = match pass(made, 0) {
         Err(fault) => fault,

@@ -1,8 +1,8 @@
 //! Type checking of loops, labelled blocks, `break` and `continue`.
 
 use super::control::last_line;
-use super::{Around, Checker, Typed, start};
-use crate::diagnostic::{Diagnostic, Spot};
+use super::{BreakScope, Checker, Typed, start};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::ir::Ir;
 use crate::types::Ty;
 
@@ -14,10 +14,10 @@ impl Checker<'_> {
         gives: Option<Ty>,
         is_loop: bool,
         read: impl FnOnce(&mut Self) -> Result<T, Diagnostic>,
-    ) -> Result<(T, Around), Diagnostic> {
+    ) -> Result<(T, BreakScope), Diagnostic> {
         self.labels += 1;
         let label = label.map(|label| label.name.ident.to_string());
-        self.around.push(Around { label, id: self.labels, gives, is_left: false, is_loop });
+        self.around.push(BreakScope { label, id: self.labels, gives, is_left: false, is_loop });
         let read = read(self);
         let around = self.around.pop().expect("it was just added");
         Ok((read?, around))
@@ -95,7 +95,7 @@ impl Checker<'_> {
     }
 
     pub(super) fn leave(&mut self, of: &syn::ExprBreak) -> Result<Typed, Diagnostic> {
-        let at = Spot::from(of.break_token.span);
+        let at = SourcePos::from(of.break_token.span);
         let place = self.target_loop(of.label.as_ref(), at, "break")?;
         self.around[place].is_left = true;
         let (id, gives) = (self.around[place].id, self.around[place].gives.clone());
@@ -130,7 +130,7 @@ impl Checker<'_> {
     pub(super) fn target_loop(
         &self,
         label: Option<&syn::Lifetime>,
-        at: Spot,
+        at: SourcePos,
         word: &str,
     ) -> Result<usize, Diagnostic> {
         let found = match label {

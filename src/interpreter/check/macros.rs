@@ -3,8 +3,8 @@
 use syn::Expr;
 
 use super::{Checker, Typed, start};
-use crate::diagnostic::{Diagnostic, Spot};
-use crate::ir::{At, Ir, Piece, Relation, Style};
+use crate::diagnostic::{Diagnostic, SourcePos};
+use crate::ir::{PlaceExpr, Ir, Piece, Relation, Style};
 use crate::machine::difference::stop_unequal;
 use crate::machine::{unwritten, words};
 use crate::types::Ty;
@@ -22,7 +22,7 @@ pub(crate) fn is_macro(name: &str) -> bool {
 impl Checker<'_> {
     pub(super) fn macro_call(&mut self, of: &syn::Macro, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
         let name = of.path.segments.last().map_or_else(String::new, |it| it.ident.to_string());
-        let at = of.path.segments.first().map_or_else(Spot::default, |it| it.ident.span().into());
+        let at = of.path.segments.first().map_or_else(SourcePos::default, |it| it.ident.span().into());
         let parts = |of: &syn::Macro| {
             let parse = syn::punctuated::Punctuated::<Expr, syn::Token![,]>::parse_terminated;
             let parts =
@@ -73,8 +73,8 @@ impl Checker<'_> {
                 for ((ir, ty), side) in sides.into_iter().zip([left, right]) {
                     self.shown(&ty, true, start(side))?;
                     let slot = self.temp(&ty);
-                    steps.push(Ir::Set(At::Slot(slot), Box::new(ir), at));
-                    ends.push(Ir::Copy(At::Slot(slot), at));
+                    steps.push(Ir::Set(PlaceExpr::Slot(slot), Box::new(ir), at));
+                    ends.push(Ir::Copy(PlaceExpr::Slot(slot), at));
                     types.push(ty);
                 }
                 let [a, b] = [ends[0].clone(), ends[1].clone()].map(Box::new);
@@ -136,7 +136,7 @@ impl Checker<'_> {
         }
     }
 
-    pub(super) fn vec(&mut self, of: &syn::Macro, want: Option<&Ty>, at: Spot) -> Result<Typed, Diagnostic> {
+    pub(super) fn vec(&mut self, of: &syn::Macro, want: Option<&Ty>, at: SourcePos) -> Result<Typed, Diagnostic> {
         let item = match want.map(|want| self.look(want)) {
             Some(Ty::Named(name, args)) if &*name == "Vec" => args[0].clone(),
             _ => self.infer.fresh(),

@@ -8,16 +8,16 @@ use syn::{Expr, Stmt};
 
 use super::{Checker, start};
 use crate::coverage::Region;
-use crate::diagnostic::Spot;
+use crate::diagnostic::SourcePos;
 use crate::ir::{Arm, Ir};
 
 impl Checker<'_> {
     /// Wraps `ir` in a coverage marker for the source range `bounds`. If coverage is disabled, returns `ir`
     /// without computing the range.
-    pub(super) fn mark(&mut self, ir: Ir, bounds: impl FnOnce() -> (Spot, Spot)) -> Ir {
+    pub(super) fn mark(&mut self, ir: Ir, bounds: impl FnOnce() -> (SourcePos, SourcePos)) -> Ir {
         let Some(regions) = &mut self.made.regions else { return ir };
         let (start, end) = bounds();
-        if start == Spot::default() || end <= start {
+        if start == SourcePos::default() || end <= start {
             return ir;
         }
         regions.insert(Region { start, end });
@@ -46,7 +46,7 @@ impl Checker<'_> {
     /// Adds coverage markers to a match arm. The pattern counts as covered when it matches, so it shares the
     /// guard's region, or else the body's.
     pub(super) fn mark_arm(&mut self, Arm { pat, guard, body }: Arm, of: &syn::Arm) -> Arm {
-        let arrow = || Spot::from(of.fat_arrow_token.spans[0]);
+        let arrow = || SourcePos::from(of.fat_arrow_token.spans[0]);
         let pattern = || match &of.pat {
             syn::Pat::Range(range) => start(&Expr::Range(range.clone())),
             pat => super::pat::start(pat),
@@ -57,7 +57,7 @@ impl Checker<'_> {
     }
 }
 
-fn statement_bounds(statement: &Stmt) -> Option<(Spot, Spot)> {
+fn statement_bounds(statement: &Stmt) -> Option<(SourcePos, SourcePos)> {
     match statement {
         _ if super::control::is_empty(statement) => None,
         Stmt::Item(_) => None,
@@ -72,7 +72,7 @@ fn statement_bounds(statement: &Stmt) -> Option<(Spot, Spot)> {
     }
 }
 
-fn labelled_start(of: &Expr) -> Spot {
+fn labelled_start(of: &Expr) -> SourcePos {
     match of {
         Expr::Block(syn::ExprBlock { label: Some(label), .. })
         | Expr::ForLoop(syn::ExprForLoop { label: Some(label), .. })
@@ -83,24 +83,24 @@ fn labelled_start(of: &Expr) -> Spot {
     }
 }
 
-fn after(span: Span) -> Spot {
+fn after(span: Span) -> SourcePos {
     let end = span.end();
-    Spot { line: end.line as u32, column: end.column as u32 + 1 }
+    SourcePos { line: end.line as u32, column: end.column as u32 + 1 }
 }
 
-pub(super) fn block_end(block: &syn::Block) -> Spot {
+pub(super) fn block_end(block: &syn::Block) -> SourcePos {
     after(block.brace_token.span.close())
 }
 
-fn path_end(path: &syn::Path) -> Spot {
-    path.segments.last().map_or_else(Spot::default, |last| match &last.arguments {
+fn path_end(path: &syn::Path) -> SourcePos {
+    path.segments.last().map_or_else(SourcePos::default, |last| match &last.arguments {
         syn::PathArguments::AngleBracketed(arguments) => after(arguments.gt_token.span),
         _ => after(last.ident.span()),
     })
 }
 
 /// Returns the source position just after an expression.
-fn end(of: &Expr) -> Spot {
+fn end(of: &Expr) -> SourcePos {
     let jump_end = |keyword: Span, label: Option<&syn::Lifetime>, value: Option<&Expr>| {
         value.map_or_else(|| after(label.map_or(keyword, |label| label.ident.span())), end)
     };
@@ -136,7 +136,7 @@ fn end(of: &Expr) -> Spot {
         Expr::MethodCall(of) => after(of.paren_token.span.close()),
         Expr::Paren(of) => after(of.paren_token.span.close()),
         Expr::Path(of) => path_end(&of.path),
-        Expr::Range(of) => of.end.as_deref().or(of.start.as_deref()).map_or_else(Spot::default, end),
+        Expr::Range(of) => of.end.as_deref().or(of.start.as_deref()).map_or_else(SourcePos::default, end),
         Expr::Reference(of) => end(&of.expr),
         Expr::Repeat(of) => after(of.bracket_token.span.close()),
         Expr::Return(of) => jump_end(of.return_token.span, None, of.expr.as_deref()),
@@ -145,6 +145,6 @@ fn end(of: &Expr) -> Spot {
         Expr::Tuple(of) => after(of.paren_token.span.close()),
         Expr::Unary(of) => end(&of.expr),
         Expr::While(of) => block_end(&of.body),
-        _ => Spot::default(),
+        _ => SourcePos::default(),
     }
 }

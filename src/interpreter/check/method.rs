@@ -2,12 +2,12 @@
 
 use syn::Expr;
 
-use super::place::{Owner, Placed};
+use super::place::{Owner, TypedPlace};
 use super::precedence::Skipped;
 use super::{Checker, LISTS, Typed, nearest, start, words};
 use crate::builtin::{CHAR, FLOAT, FLOAT32, HEAP};
-use crate::diagnostic::{Diagnostic, Spot};
-use crate::ir::{At, Ir, Lent};
+use crate::diagnostic::{Diagnostic, SourcePos};
+use crate::ir::{PlaceExpr, Ir, BorrowKind};
 use crate::library::{self, Signature};
 use crate::types::{Int, Ty};
 
@@ -105,7 +105,7 @@ impl Checker<'_> {
         call: &syn::ExprMethodCall,
         want: Option<&Ty>,
     ) -> Result<Typed, Diagnostic> {
-        let at = Spot::from(call.method.span());
+        let at = SourcePos::from(call.method.span());
         let name = call.method.to_string();
         if name == "finish"
             && let Some(written) = self.debug_builder(call)?
@@ -132,7 +132,7 @@ impl Checker<'_> {
         let args: Vec<&Expr> = call.args.iter().collect();
         let mut placed = self.place(&call.receiver)?;
         // The place and type of a range receiver, if the method advances it.
-        let mut range: Option<(At, &'static str)> = None;
+        let mut range: Option<(PlaceExpr, &'static str)> = None;
         let whole = self.known_receiver(&placed.ty, &call.receiver, &name)?;
         let skipped = self.skipped(&whole, &name, &args);
         loop {
@@ -165,7 +165,7 @@ impl Checker<'_> {
                 });
                 let signature = of_range.cloned().unwrap_or(signature);
                 let iter = match (&range, &receiver.ir) {
-                    (Some(_), Ir::Borrow(At::Temp(slot, _), ..)) => Some(*slot),
+                    (Some(_), Ir::Borrow(PlaceExpr::Temp(slot, _), ..)) => Some(*slot),
                     _ => None,
                 };
                 let called =
@@ -210,9 +210,9 @@ impl Checker<'_> {
             }
             let next = match &ty {
                 Ty::Named(of, items) if &**of == "Vec" => {
-                    Some(Placed { ty: Ty::Slice(Box::new(items[0].clone())), ..placed.clone() })
+                    Some(TypedPlace { ty: Ty::Slice(Box::new(items[0].clone())), ..placed.clone() })
                 }
-                Ty::Array(of, _) => Some(Placed { ty: Ty::Slice(of.clone()), ..placed.clone() }),
+                Ty::Array(of, _) => Some(TypedPlace { ty: Ty::Slice(of.clone()), ..placed.clone() }),
                 // A range is an iterator itself.
                 Ty::Named(of, items)
                     if of.starts_with("Range")
@@ -277,15 +277,15 @@ impl Checker<'_> {
 
     /// Wraps an iterator method call on a range, so that the range is updated to the iterator's remaining
     /// items afterwards.
-    fn go_on(&mut self, called: Typed, (range, of): (At, &'static str), iter: u16, at: Spot) -> Typed {
+    fn go_on(&mut self, called: Typed, (range, of): (PlaceExpr, &'static str), iter: u16, at: SourcePos) -> Typed {
         let slot = self.temp(&called.ty);
-        let lent = |at_: At, how| Ir::Borrow(at_, how, at);
-        let args = vec![lent(range, Lent::Mutable), lent(At::Slot(iter), Lent::Shared)];
+        let lent = |at_: PlaceExpr, how| Ir::Borrow(at_, how, at);
+        let args = vec![lent(range, BorrowKind::Mutable), lent(PlaceExpr::Slot(iter), BorrowKind::Shared)];
         let site = self.site(at, &Ty::unit(), &Ty::unit(), of);
         let steps = vec![
-            Ir::Set(At::Slot(slot), Box::new(called.ir), at),
+            Ir::Set(PlaceExpr::Slot(slot), Box::new(called.ir), at),
             Ir::Native(crate::natives::GO_ON, args, Box::new(site)),
-            Ir::Move(At::Slot(slot), at),
+            Ir::Move(PlaceExpr::Slot(slot), at),
         ];
         Typed { ir: Ir::Block(steps, Vec::new()), ty: called.ty }
     }
@@ -294,7 +294,7 @@ impl Checker<'_> {
     /// if necessary) and the `Self` type.
     fn receiver(
         &mut self,
-        placed: &Placed,
+        placed: &TypedPlace,
         ty: &Ty,
         name: &str,
         skipped: Skipped,
@@ -317,7 +317,7 @@ impl Checker<'_> {
                 if asked {
                     self.may_change(&inner, of, "borrow")?;
                 }
-                let ir = Ir::Borrow(inner.at, if asked { Lent::Receiver } else { Lent::Shared }, start(of));
+                let ir = Ir::Borrow(inner.at, if asked { BorrowKind::Receiver } else { BorrowKind::Shared }, start(of));
                 return Ok(Some((found, Typed { ir, ty: to.clone().to(asked) }, to)));
             }
         }
@@ -336,7 +336,7 @@ impl Checker<'_> {
             }
             let ir = Ir::Borrow(
                 if is_mutable { placed.at.clone() } else { self.promoted(placed.at.clone()) },
-                if is_mutable { Lent::Receiver } else { Lent::Shared },
+                if is_mutable { BorrowKind::Receiver } else { BorrowKind::Shared },
                 start(of),
             );
             return Ok(Some((found, Typed { ir, ty: ty.clone().to(is_mutable) }, ty.clone())));
@@ -385,11 +385,11 @@ impl Checker<'_> {
             )
     }
 
-    pub(super) fn absent_member(&self, ty: &Ty, name: &str, at: Spot) -> Diagnostic {
+    pub(super) fn absent_member(&self, ty: &Ty, name: &str, at: SourcePos) -> Diagnostic {
         Diagnostic::unsupported(at, &format!("`{name}` of `{}`", self.show(ty)), "")
     }
 
-    fn no_method(&self, name: &str, whole: &Ty, ty: &Ty, at: Spot) -> Diagnostic {
+    fn no_method(&self, name: &str, whole: &Ty, ty: &Ty, at: SourcePos) -> Diagnostic {
         if self.infer.is_open_number(ty)
             && ["Number", "Signed", "Unsigned"].iter().any(|it| library::find(it, name).is_some())
         {

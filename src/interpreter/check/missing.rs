@@ -1,7 +1,7 @@
 //! Diagnostics for unresolved names.
 
 use super::{Checker, nearest};
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::items::unknown;
 use crate::types::Ty;
 use crate::{builtin, library};
@@ -39,7 +39,7 @@ impl Checker<'_> {
     }
 
     /// Builds a "cannot find function" error, suggesting the path or method that was probably meant.
-    pub(super) fn no_function(&mut self, name: &str, args: &[&syn::Expr], at: Spot) -> Diagnostic {
+    pub(super) fn no_function(&mut self, name: &str, args: &[&syn::Expr], at: SourcePos) -> Diagnostic {
         let what = format!("cannot find function `{name}` in this scope");
         if let Some(Ty::Named(of, _)) = &self.scope.on
             && let Some(own) = self.declared.world.functions.get(&(of.clone(), name.into()))
@@ -70,7 +70,7 @@ impl Checker<'_> {
     }
 
     /// Builds a "cannot find value" error, suggesting the field or variable that was probably meant.
-    pub(super) fn no_value(&self, name: &str, at: Spot) -> Diagnostic {
+    pub(super) fn no_value(&self, name: &str, at: SourcePos) -> Diagnostic {
         let missing = || Diagnostic::reading(at, format!("cannot find value `{name}` in this scope"));
         let fault = self.of_unknown_glob(name, at).unwrap_or_else(missing);
         if name == "self" {

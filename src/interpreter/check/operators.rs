@@ -6,8 +6,8 @@ use super::overloads::trait_of;
 use super::place::Owner;
 use super::{Checker, LISTS, Typed, bare, start, words};
 use crate::builtin::{DURATION, FLOAT32, STRING};
-use crate::diagnostic::{Diagnostic, Spot};
-use crate::ir::{Ir, Lent, Math, Relation};
+use crate::diagnostic::{Diagnostic, SourcePos};
+use crate::ir::{Ir, BorrowKind, Math, Relation};
 use crate::types::{Int, Ty};
 
 impl Checker<'_> {
@@ -48,7 +48,7 @@ impl Checker<'_> {
         left: &Expr,
         right: &Expr,
         want: Option<&Ty>,
-        at: Spot,
+        at: SourcePos,
     ) -> Result<Typed, Diagnostic> {
         // As in `rustc`, the expected type of the result is not propagated to the operands.
         let mut a = self.operand(left, want.filter(|want| self.is_f32_literal(left, want)))?;
@@ -91,7 +91,7 @@ impl Checker<'_> {
         math: Math,
         left: &Expr,
         right: &Expr,
-        at: Spot,
+        at: SourcePos,
     ) -> Result<Typed, Diagnostic> {
         let placed = self.place(left)?;
         if placed.owner == Owner::Nobody {
@@ -110,7 +110,7 @@ impl Checker<'_> {
         if ty.is(STRING) && math == Math::Add {
             self.may_change(&placed, left, "borrow")?;
             let args = vec![
-                Ir::Borrow(placed.at, Lent::Receiver, start(left)),
+                Ir::Borrow(placed.at, BorrowKind::Receiver, start(left)),
                 self.value(right, &Ty::Str.to(false))?,
             ];
             return Ok(self.native("String::push_str", args, Ty::unit(), at));
@@ -119,7 +119,7 @@ impl Checker<'_> {
         let (b, is_call) = self.right_operand(&of, &placed.ty, right)?;
         if is_call {
             self.may_change(&placed, left, "borrow")?;
-            let a = Typed { ir: Ir::Borrow(placed.at, Lent::Receiver, start(left)), ty: ty.clone().to(true) };
+            let a = Typed { ir: Ir::Borrow(placed.at, BorrowKind::Receiver, start(left)), ty: ty.clone().to(true) };
             return self.call_operator(&of, &ty, vec![a, b], at);
         }
         if self.measured(math, &placed.ty, &b.ty)?.is_none_or(|gives| gives != self.look(&placed.ty)) {
@@ -159,7 +159,7 @@ impl Checker<'_> {
         a: &Ty,
         b: &Ty,
         (left, right): (&Expr, &Expr),
-        at: Spot,
+        at: SourcePos,
     ) -> Result<(), Diagnostic> {
         let is_shift = matches!(math, Math::Left | Math::Right);
         let of_bits = matches!(math, Math::And | Math::Or | Math::Xor);
@@ -308,7 +308,7 @@ impl Checker<'_> {
         let ir = if is_small {
             Ir::Copy(placed.at, start(of))
         } else {
-            Ir::Borrow(placed.at, Lent::Shared, start(of))
+            Ir::Borrow(placed.at, BorrowKind::Shared, start(of))
         };
         Ok((ir, placed.ty))
     }
@@ -362,7 +362,7 @@ pub(super) fn is_change(op: &BinOp) -> bool {
     !is_other && math(op).1
 }
 
-fn math(op: &BinOp) -> (Math, bool, Spot) {
+fn math(op: &BinOp) -> (Math, bool, SourcePos) {
     let at = |spans: &[proc_macro2::Span]| spans[0].into();
     match op {
         BinOp::Add(it) => (Math::Add, false, at(&it.spans)),

@@ -2,12 +2,12 @@
 
 use syn::Expr;
 
-use super::place::Placed;
+use super::place::TypedPlace;
 use super::{Checker, Typed, start};
 use crate::builtin::DURATION;
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::impls::OPERATORS;
-use crate::ir::{At, Ir, Lent, Math};
+use crate::ir::{PlaceExpr, Ir, BorrowKind, Math};
 use crate::types::Ty;
 
 /// Returns the name of a binary operator's trait, such as `Add`.
@@ -53,7 +53,7 @@ impl Checker<'_> {
         of: &str,
         on: &Ty,
         operands: Vec<Typed>,
-        at: Spot,
+        at: SourcePos,
     ) -> Result<Typed, Diagnostic> {
         let name = of.replace("Assign", "_assign").replace("Mut", "_mut").to_ascii_lowercase();
         let signature = self
@@ -72,14 +72,14 @@ impl Checker<'_> {
 
     /// Lowers an overloaded `a[i]` using `Index`, or `IndexMut` if an earlier pass found that the element is
     /// mutated.
-    pub(super) fn own_index(&mut self, index: &syn::ExprIndex, base: Placed) -> Result<Placed, Diagnostic> {
-        let at = Spot::from(index.bracket_token.span.open());
+    pub(super) fn own_index(&mut self, index: &syn::ExprIndex, base: TypedPlace) -> Result<TypedPlace, Diagnostic> {
+        let at = SourcePos::from(index.bracket_token.span.open());
         let is_mutable = self.made.learnt.changed_indices.borrow().contains(&at);
         if is_mutable {
             self.may_change(&base, &index.expr, "borrow")?;
         }
         let receiver = Typed {
-            ir: Ir::Borrow(base.at, Lent::of(is_mutable), start(&index.expr)),
+            ir: Ir::Borrow(base.at, BorrowKind::of(is_mutable), start(&index.expr)),
             ty: base.ty.clone().to(is_mutable),
         };
         let operands = vec![receiver, self.expr(&index.index, None)?];
@@ -96,12 +96,12 @@ impl Checker<'_> {
 
     /// Returns whether a mutated place is reached through `Index`. If so, records that the next pass must use
     /// `IndexMut` there.
-    pub(super) fn needs_index_mut(&self, place: &At) -> bool {
+    pub(super) fn needs_index_mut(&self, place: &PlaceExpr) -> bool {
         match place {
-            At::Part(of, _) | At::Index(of, ..) | At::Stretch(of, ..) | At::Deref(of) => {
+            PlaceExpr::Part(of, _) | PlaceExpr::Index(of, ..) | PlaceExpr::Stretch(of, ..) | PlaceExpr::Deref(of) => {
                 self.needs_index_mut(of)
             }
-            At::Temp(_, value)
+            PlaceExpr::Temp(_, value)
                 if let Ir::Native(_, _, site) = &**value
                     && site.name == SHARED_INDEX =>
             {

@@ -6,29 +6,29 @@ use syn::Pat as Text;
 use super::path::Target;
 use super::{Checker, bare};
 use crate::declarations::{Kind, Variant};
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::ir::{Binding, Ir, Pat};
 use crate::types::{Name, Ty};
 use crate::value::Value;
 
 /// The default binding mode of a pattern: by value, or by reference (mutable if the flag is set).
 #[derive(Clone, Copy)]
-enum Mode {
+enum BindingMode {
     Whole,
     Lent(bool),
 }
 
 /// Returns the source position at which a pattern starts.
-pub(super) fn start(of: &Text) -> Spot {
+pub(super) fn start(of: &Text) -> SourcePos {
     let path =
-        |path: &syn::Path| path.segments.first().map_or_else(Spot::default, |it| it.ident.span().into());
+        |path: &syn::Path| path.segments.first().map_or_else(SourcePos::default, |it| it.ident.span().into());
     match of {
         Text::Ident(it) => it.ident.span().into(),
         Text::Lit(it) => it.lit.span().into(),
-        Text::Or(it) => it.cases.first().map_or_else(Spot::default, start),
+        Text::Or(it) => it.cases.first().map_or_else(SourcePos::default, start),
         Text::Paren(it) => it.paren_token.span.open().into(),
         Text::Path(it) => path(&it.path),
-        Text::Range(it) => it.start.as_ref().map_or_else(Spot::default, |it| super::start(it)),
+        Text::Range(it) => it.start.as_ref().map_or_else(SourcePos::default, |it| super::start(it)),
         Text::Reference(it) => it.and_token.span.into(),
         Text::Slice(it) => it.bracket_token.span.open().into(),
         Text::Struct(it) => path(&it.path),
@@ -36,7 +36,7 @@ pub(super) fn start(of: &Text) -> Spot {
         Text::TupleStruct(it) => path(&it.path),
         Text::Type(it) => start(&it.pat),
         Text::Wild(it) => it.underscore_token.span.into(),
-        _ => Spot::default(),
+        _ => SourcePos::default(),
     }
 }
 
@@ -44,7 +44,7 @@ impl Checker<'_> {
     /// Checks a pattern against the type `ty`, and brings its bindings into scope.
     pub(super) fn pattern(&mut self, of: &Text, ty: &Ty) -> Result<Pat, Diagnostic> {
         let first = self.names.len();
-        self.pat(of, ty, Mode::Whole, first)
+        self.pat(of, ty, BindingMode::Whole, first)
     }
 
     /// Checks the pattern of a parameter whose argument is stored in `slot`. A plain identifier names that
@@ -101,7 +101,7 @@ impl Checker<'_> {
         Err(Diagnostic::reading(name.ident.span(), what).help(format!("write `{of}::{}`", name.ident)))
     }
 
-    fn pat(&mut self, of: &Text, ty: &Ty, mode: Mode, first: usize) -> Result<Pat, Diagnostic> {
+    fn pat(&mut self, of: &Text, ty: &Ty, mode: BindingMode, first: usize) -> Result<Pat, Diagnostic> {
         let at = start(of);
         match of {
             Text::Wild(_) => return Ok(Pat::Any),
@@ -143,7 +143,7 @@ impl Checker<'_> {
                     let fault = self.mismatch(&known, &self.look(&known).to(false), at);
                     return Err(fault.help("remove the `&`"));
                 };
-                if let Mode::Lent(_) = mode {
+                if let BindingMode::Lent(_) = mode {
                     let fault = Diagnostic::reading(
                         at,
                         "a `&` isn't supported within a pattern whose outer `&` is left out",
@@ -164,8 +164,8 @@ impl Checker<'_> {
     fn through(
         &mut self,
         ty: &Ty,
-        mode: Mode,
-        read: impl FnOnce(&mut Self, &Ty, Mode) -> Result<Pat, Diagnostic>,
+        mode: BindingMode,
+        read: impl FnOnce(&mut Self, &Ty, BindingMode) -> Result<Pat, Diagnostic>,
     ) -> Result<Pat, Diagnostic> {
         let (mut ty, mut mode, mut depth) = (self.look(ty), mode, 0);
         while let Ty::Ref(is_mutable, to) = &ty {
@@ -173,8 +173,8 @@ impl Checker<'_> {
                 break;
             }
             mode = match mode {
-                Mode::Whole => Mode::Lent(*is_mutable),
-                Mode::Lent(before) => Mode::Lent(before && *is_mutable),
+                BindingMode::Whole => BindingMode::Lent(*is_mutable),
+                BindingMode::Lent(before) => BindingMode::Lent(before && *is_mutable),
             };
             ty = self.look(to);
             depth += 1;
@@ -183,17 +183,17 @@ impl Checker<'_> {
         Ok((0..depth).fold(pat, |pat, _| Pat::Deref(Box::new(pat))))
     }
 
-    fn bind(&mut self, name: &syn::PatIdent, ty: &Ty, mode: Mode, first: usize) -> Result<Pat, Diagnostic> {
-        let (at, word) = (Spot::from(name.ident.span()), name.ident.to_string());
+    fn bind(&mut self, name: &syn::PatIdent, ty: &Ty, mode: BindingMode, first: usize) -> Result<Pat, Diagnostic> {
+        let (at, word) = (SourcePos::from(name.ident.span()), name.ident.to_string());
         let outer = mode;
         let mode = match (&name.by_ref, mode) {
-            (Some(_), _) => Mode::Lent(name.mutability.is_some()),
+            (Some(_), _) => BindingMode::Lent(name.mutability.is_some()),
             (None, mode) => mode,
         };
         let (binding, bound) = match mode {
-            Mode::Whole if self.has(ty, "Copy") => (Binding::Copy, ty.clone()),
-            Mode::Whole => (Binding::Move, ty.clone()),
-            Mode::Lent(is_mutable) => (Binding::Ref(is_mutable), ty.clone().to(is_mutable)),
+            BindingMode::Whole if self.has(ty, "Copy") => (Binding::Copy, ty.clone()),
+            BindingMode::Whole => (Binding::Move, ty.clone()),
+            BindingMode::Lent(is_mutable) => (Binding::Ref(is_mutable), ty.clone().to(is_mutable)),
         };
         let inner = match &name.subpat {
             Some((_, inner)) => Some(Box::new(self.pat(inner, ty, outer, first)?)),
@@ -218,7 +218,7 @@ impl Checker<'_> {
     }
 
     /// Lowers a name in a pattern that refers to a variant or constant rather than a new binding.
-    fn known_pat(&mut self, target: Target, ty: &Ty, at: Spot) -> Result<Pat, Diagnostic> {
+    fn known_pat(&mut self, target: Target, ty: &Ty, at: SourcePos) -> Result<Pat, Diagnostic> {
         match target {
             Target::Make(of, _, variant) => {
                 if !self.infer.unify(ty, &of) {
@@ -255,7 +255,7 @@ impl Checker<'_> {
         }
     }
 
-    fn constant_pat(&self, ir: &Ir, at: Spot) -> Result<Pat, Diagnostic> {
+    fn constant_pat(&self, ir: &Ir, at: SourcePos) -> Result<Pat, Diagnostic> {
         match ir {
             Ir::Const(value) => Ok(Pat::Value(value.clone())),
             _ => Err(Diagnostic::reading(at, "this constant isn't supported in a pattern here")
@@ -270,7 +270,7 @@ impl Checker<'_> {
         path: &syn::Path,
         has_braces: bool,
         ty: &Ty,
-        at: Spot,
+        at: SourcePos,
     ) -> Result<(Ty, Name, usize), Diagnostic> {
         let path = syn::ExprPath { attrs: Vec::new(), qself: None, path: path.clone() };
         let target = if has_braces { self.struct_target(&path) } else { self.target(&path) };
@@ -295,7 +295,7 @@ impl Checker<'_> {
         if is_enum { Pat::Variant(variant as u16, parts) } else { Pat::Parts(parts) }
     }
 
-    fn shape(&mut self, of: &Text, ty: &Ty, mode: Mode, first: usize) -> Result<Pat, Diagnostic> {
+    fn shape(&mut self, of: &Text, ty: &Ty, mode: BindingMode, first: usize) -> Result<Pat, Diagnostic> {
         let at = start(of);
         match of {
             Text::Lit(lit) => {
@@ -385,9 +385,9 @@ impl Checker<'_> {
         &mut self,
         texts: &syn::punctuated::Punctuated<Text, syn::Token![,]>,
         types: &[Ty],
-        mode: Mode,
+        mode: BindingMode,
         first: usize,
-        at: Spot,
+        at: SourcePos,
     ) -> Result<Vec<(u16, Pat)>, Diagnostic> {
         let rest = texts.iter().position(|it| matches!(it, Text::Rest(_)));
         let given = texts.len() - usize::from(rest.is_some());
@@ -408,9 +408,9 @@ impl Checker<'_> {
         &mut self,
         slice: &syn::PatSlice,
         ty: &Ty,
-        mode: Mode,
+        mode: BindingMode,
         first: usize,
-        at: Spot,
+        at: SourcePos,
     ) -> Result<Pat, Diagnostic> {
         let (item, length) = match self.look(ty) {
             Ty::Slice(of) => (*of, None),

@@ -3,7 +3,7 @@
 use super::{Checker, Typed, nearest};
 use crate::builtin::{self, DURATION, ENTRY, FLOAT, FLOAT32};
 use crate::declarations::Kind;
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::impls::FROM;
 use crate::ir::{Ir, Lambda, Pat};
 use crate::items::unknown;
@@ -76,7 +76,7 @@ impl Checker<'_> {
         path: &syn::ExprPath,
         want: Option<&Ty>,
     ) -> Result<Typed, Diagnostic> {
-        let at = path.path.segments.first().map_or_else(Spot::default, |it| it.ident.span().into());
+        let at = path.path.segments.first().map_or_else(SourcePos::default, |it| it.ident.span().into());
         match self.target(path)? {
             Target::Value(value, ty) => Ok(Typed { ir: Ir::Const(value), ty }),
             Target::Constant(name) => self.constant(&name, at),
@@ -132,12 +132,12 @@ impl Checker<'_> {
         &mut self,
         params: Vec<Ty>,
         gives: Ty,
-        at: Spot,
+        at: SourcePos,
         body: impl FnOnce(&mut Self, Vec<Ir>) -> Result<Ir, Diagnostic>,
     ) -> Result<Typed, Diagnostic> {
         let first = self.slots.len() as u16;
         let slots: Vec<u16> = params.iter().map(|param| self.temp(param)).collect();
-        let args = slots.iter().map(|slot| Ir::Move(crate::ir::At::Slot(*slot), at)).collect();
+        let args = slots.iter().map(|slot| Ir::Move(crate::ir::PlaceExpr::Slot(*slot), at)).collect();
         let body = body(self, args)?;
         let params_of = slots.into_iter().map(|slot| (slot, Pat::Any)).collect();
         let own = first..self.slots.len() as u16;
@@ -167,7 +167,7 @@ impl Checker<'_> {
     }
 
     /// Lowers a use of a constant by inlining its definition.
-    pub(super) fn constant(&mut self, name: &str, at: Spot) -> Result<Typed, Diagnostic> {
+    pub(super) fn constant(&mut self, name: &str, at: SourcePos) -> Result<Typed, Diagnostic> {
         let constant = self.declared.constants.get(name).ok_or_else(|| self.no_value(name, at))?;
         if self.constants.iter().any(|it| it == name) {
             return Err(Diagnostic::reading(at, format!("`{name}` is defined in terms of itself")));
@@ -254,7 +254,7 @@ impl Checker<'_> {
     }
 
     pub(super) fn target(&mut self, path: &syn::ExprPath) -> Result<Target, Diagnostic> {
-        let at = path.path.segments.first().map_or_else(Spot::default, |it| it.ident.span().into());
+        let at = path.path.segments.first().map_or_else(SourcePos::default, |it| it.ident.span().into());
         if path.qself.is_some() {
             return Err(Diagnostic::reading(at, "`<…>::` isn't supported here")
                 .help("write the type's name, as in `u64::max`"));
@@ -265,7 +265,7 @@ impl Checker<'_> {
         }
         self.declared.check_taken(&path.path, &self.scope)?;
         let names = self.names_of(&path.path);
-        let last = path.path.segments.last().map_or_else(Spot::default, |it| it.ident.span().into());
+        let last = path.path.segments.last().map_or_else(SourcePos::default, |it| it.ident.span().into());
         let before_last = path.path.segments.iter().take(path.path.segments.len() - 1);
         let target = match names.as_slice() {
             [.., name] if let Some(ty) = self.declared.associated_path(before_last, &self.scope) => {
@@ -312,7 +312,7 @@ impl Checker<'_> {
     }
 
     /// Expands a type alias in an expression, where its type arguments may be omitted.
-    fn open_alias(&mut self, alias: &syn::ItemType, args: &[Ty], at: Spot) -> Result<Ty, Diagnostic> {
+    fn open_alias(&mut self, alias: &syn::ItemType, args: &[Ty], at: SourcePos) -> Result<Ty, Diagnostic> {
         let mut args = args.to_vec();
         if args.is_empty() {
             args.extend(alias.generics.type_params().map(|_| self.infer.fresh()));
@@ -358,7 +358,7 @@ impl Checker<'_> {
                 self.declared.constants.contains_key(&path).then_some(Target::Constant(path))
             }
             Some([.., of, name]) if self.declared.world.types.contains_key(of.as_str()) => {
-                self.member(of, name, &[], Spot::default(), Spot::default()).ok()
+                self.member(of, name, &[], SourcePos::default(), SourcePos::default()).ok()
             }
             _ => self.free(name),
         }
@@ -410,8 +410,8 @@ impl Checker<'_> {
         of: &str,
         name: &str,
         args: &[Ty],
-        at: Spot,
-        last: Spot,
+        at: SourcePos,
+        last: SourcePos,
     ) -> Result<Target, Diagnostic> {
         if let Some(function) =
             library::find(of, name).filter(|_| matches!(of, "mem" | "cmp" | "iter" | "array"))
@@ -480,7 +480,7 @@ impl Checker<'_> {
     }
 
     /// Resolves `name` as an associated item or variant of the type `ty`.
-    fn member_of(&mut self, ty: Ty, name: &str, last: Spot) -> Result<Target, Diagnostic> {
+    fn member_of(&mut self, ty: Ty, name: &str, last: SourcePos) -> Result<Target, Diagnostic> {
         match (&ty, name) {
             (Ty::Int(int), "MAX") => return Ok(Target::Value(Value::Int(int.max()), ty)),
             (Ty::Int(int), "MIN") => return Ok(Target::Value(Value::Int(int.min()), ty)),

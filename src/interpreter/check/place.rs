@@ -1,16 +1,16 @@
 //! Type checking of place expressions, which can be borrowed, assigned to or moved from.
 
-use super::{Checker, Inside, Typed, bare, start, words};
+use super::{Checker, ClosureScope, Typed, bare, start, words};
 use crate::builtin::STRING;
-use crate::diagnostic::{Diagnostic, Spot};
-use crate::flow::Holds;
-use crate::ir::{At, Ir, Lent, Site};
+use crate::diagnostic::{Diagnostic, SourcePos};
+use crate::flow::ReturnBorrows;
+use crate::ir::{PlaceExpr, Ir, BorrowKind, CallSite};
 use crate::types::{Int, Ty};
 
 /// A place expression with its type and the owner of its value.
 #[derive(Clone)]
-pub(super) struct Placed {
-    pub(super) at: At,
+pub(super) struct TypedPlace {
+    pub(super) at: PlaceExpr,
     pub(super) ty: Ty,
     pub(super) owner: Owner,
 }
@@ -30,18 +30,18 @@ pub(super) enum Owner {
 
 impl Checker<'_> {
     /// Checks an expression as a place, storing it in a temporary if it is not a place expression.
-    pub(super) fn place(&mut self, of: &syn::Expr) -> Result<Placed, Diagnostic> {
+    pub(super) fn place(&mut self, of: &syn::Expr) -> Result<TypedPlace, Diagnostic> {
         let placed = self.place_of_any_size(of);
         self.within_size(placed, |placed| &placed.ty, of)
     }
 
-    fn place_of_any_size(&mut self, of: &syn::Expr) -> Result<Placed, Diagnostic> {
+    fn place_of_any_size(&mut self, of: &syn::Expr) -> Result<TypedPlace, Diagnostic> {
         match bare(of) {
             syn::Expr::Path(path) if path.path.get_ident().is_some() => {
                 let name = path.path.get_ident().map(ToString::to_string).unwrap_or_default();
                 if let Some(slot) = self.variable(&name) {
                     let ty = self.slots[usize::from(slot)].ty.clone();
-                    return Ok(Placed { at: At::Slot(slot), ty, owner: Owner::Variable(slot) });
+                    return Ok(TypedPlace { at: PlaceExpr::Slot(slot), ty, owner: Owner::Variable(slot) });
                 }
                 self.fresh_place(of)
             }
@@ -57,7 +57,7 @@ impl Checker<'_> {
                 if let Ty::Named(name, items) = &ty
                     && &**name == "Vec"
                 {
-                    return Ok(Placed { ty: Ty::Slice(Box::new(items[0].clone())), ..inner });
+                    return Ok(TypedPlace { ty: Ty::Slice(Box::new(items[0].clone())), ..inner });
                 }
                 self.follow(inner).ok_or_else(|| {
                     let fault = Diagnostic::reading(
@@ -71,37 +71,37 @@ impl Checker<'_> {
         }
     }
 
-    fn fresh_place(&mut self, of: &syn::Expr) -> Result<Placed, Diagnostic> {
+    fn fresh_place(&mut self, of: &syn::Expr) -> Result<TypedPlace, Diagnostic> {
         let value = self.expr(of, None)?;
         if self.is_static(of) {
             self.made.statics.push(crate::value::Value::Gone);
-            let at = At::Promoted((self.made.statics.len() - 1) as u16, Box::new(value.ir));
-            return Ok(Placed { at, ty: value.ty, owner: Owner::Lender(false, None) });
+            let at = PlaceExpr::Promoted((self.made.statics.len() - 1) as u16, Box::new(value.ir));
+            return Ok(TypedPlace { at, ty: value.ty, owner: Owner::Lender(false, None) });
         }
         Ok(self.put(value))
     }
 
     /// Stores a value in a temporary, or in a static if it is constant, and returns that place.
-    pub(super) fn put(&mut self, value: Typed) -> Placed {
+    pub(super) fn put(&mut self, value: Typed) -> TypedPlace {
         let at = match value.ir {
             // A borrowed constant has the `'static` lifetime.
             Ir::Const(value) => {
                 self.made.statics.push(value);
-                At::Static((self.made.statics.len() - 1) as u16)
+                PlaceExpr::Static((self.made.statics.len() - 1) as u16)
             }
-            ir => At::Temp(self.temp(&value.ty), Box::new(ir)),
+            ir => PlaceExpr::Temp(self.temp(&value.ty), Box::new(ir)),
         };
-        Placed { at, ty: value.ty, owner: Owner::Nobody }
+        TypedPlace { at, ty: value.ty, owner: Owner::Nobody }
     }
 
     /// Promotes a constant temporary to a static, so that a shared borrow of it has the `'static` lifetime.
     /// Other places are unchanged.
-    pub(super) fn promoted(&mut self, at: At) -> At {
+    pub(super) fn promoted(&mut self, at: PlaceExpr) -> PlaceExpr {
         match at {
-            At::Part(of, part) => At::Part(Box::new(self.promoted(*of)), part),
-            At::Index(of, index, spot) => At::Index(Box::new(self.promoted(*of)), index, spot),
-            At::Stretch(of, range, spot) => At::Stretch(Box::new(self.promoted(*of)), range, spot),
-            At::Temp(slot, value)
+            PlaceExpr::Part(of, part) => PlaceExpr::Part(Box::new(self.promoted(*of)), part),
+            PlaceExpr::Index(of, index, spot) => PlaceExpr::Index(Box::new(self.promoted(*of)), index, spot),
+            PlaceExpr::Stretch(of, range, spot) => PlaceExpr::Stretch(Box::new(self.promoted(*of)), range, spot),
+            PlaceExpr::Temp(slot, value)
                 if is_constant(&value)
                     && !self
                         .infer
@@ -109,32 +109,32 @@ impl Checker<'_> {
                         .any(&mut |part| part.is("Vec")) =>
             {
                 self.made.statics.push(crate::value::Value::Gone);
-                At::Promoted((self.made.statics.len() - 1) as u16, value)
+                PlaceExpr::Promoted((self.made.statics.len() - 1) as u16, value)
             }
             at => at,
         }
     }
 
     /// Dereferences a place that holds a reference, `Box` or `String`. Returns `None` for other types.
-    pub(super) fn follow(&self, of: Placed) -> Option<Placed> {
+    pub(super) fn follow(&self, of: TypedPlace) -> Option<TypedPlace> {
         match self.look(&of.ty) {
             Ty::Ref(is_mutable, to) => {
-                let slot = if let At::Slot(slot) = of.at { Some(slot) } else { None };
+                let slot = if let PlaceExpr::Slot(slot) = of.at { Some(slot) } else { None };
                 // Nothing can be mutated through a `&`, even if it points to a `&mut`.
                 let is_mutable = is_mutable && !matches!(of.owner, Owner::Lender(false, _));
-                Some(Placed {
-                    at: At::Deref(Box::new(of.at)),
+                Some(TypedPlace {
+                    at: PlaceExpr::Deref(Box::new(of.at)),
                     ty: *to,
                     owner: Owner::Lender(is_mutable, slot),
                 })
             }
-            Ty::Named(name, args) if &*name == "Box" => Some(Placed { ty: args.into_iter().next()?, ..of }),
-            string if string.is(STRING) => Some(Placed { ty: Ty::Str, ..of }),
+            Ty::Named(name, args) if &*name == "Box" => Some(TypedPlace { ty: args.into_iter().next()?, ..of }),
+            string if string.is(STRING) => Some(TypedPlace { ty: Ty::Str, ..of }),
             _ => None,
         }
     }
 
-    fn field(&mut self, field: &syn::ExprField) -> Result<Placed, Diagnostic> {
+    fn field(&mut self, field: &syn::ExprField) -> Result<TypedPlace, Diagnostic> {
         let (name, at) = match &field.member {
             syn::Member::Named(name) => (name.to_string(), name.span()),
             syn::Member::Unnamed(index) => (index.index.to_string(), index.span),
@@ -150,7 +150,7 @@ impl Checker<'_> {
                 if let Ty::Named(owner, _) = self.look(&of.ty) {
                     self.made.uses.fields.push((owner, part));
                 }
-                return Ok(Placed { at: At::Part(Box::new(of.at), part), ty, owner: of.owner });
+                return Ok(TypedPlace { at: PlaceExpr::Part(Box::new(of.at), part), ty, owner: of.owner });
             }
             let ty = self.look(&of.ty);
             match self.follow(of) {
@@ -180,7 +180,7 @@ impl Checker<'_> {
         }
     }
 
-    fn no_field(&self, name: &str, whole: &Ty, ty: &Ty, at: Spot) -> Diagnostic {
+    fn no_field(&self, name: &str, whole: &Ty, ty: &Ty, at: SourcePos) -> Diagnostic {
         let fault = Diagnostic::reading(at, format!("no field `{name}` on type `{}`", self.show(whole)));
         if self.known_names(ty).contains(&name) {
             return fault.help(format!("it is a method: write `{name}()`"));
@@ -197,7 +197,7 @@ impl Checker<'_> {
         }
     }
 
-    fn index(&mut self, index: &syn::ExprIndex) -> Result<Placed, Diagnostic> {
+    fn index(&mut self, index: &syn::ExprIndex) -> Result<TypedPlace, Diagnostic> {
         let at = start(&index.index);
         let mut list = self.place(&index.expr)?;
         let whole = self.known(&list.ty, start(&index.expr))?;
@@ -216,12 +216,12 @@ impl Checker<'_> {
                         return Ok(list);
                     }
                     let args = vec![
-                        Ir::Borrow(list.at, Lent::Shared, at),
+                        Ir::Borrow(list.at, BorrowKind::Shared, at),
                         self.value(&index.index, &Ty::named("Stretch", []))?,
                     ];
                     let mut part = self.native("str::index", args, Ty::Str.to(false), at);
                     if let Ir::Native(_, _, site) = &mut part.ir {
-                        site.holds = Holds::First;
+                        site.holds = ReturnBorrows::First;
                     }
                     let part = self.put(part);
                     return Ok(self.follow(part).expect("it is a reference"));
@@ -240,8 +240,8 @@ impl Checker<'_> {
             };
             if let syn::Expr::Range(range) = bare(&index.index) {
                 let stretch = self.stretch(range)?;
-                let at = At::Stretch(Box::new(list.at), Box::new(stretch), at);
-                return Ok(Placed { at, ty: Ty::Slice(Box::new(of)), owner: list.owner });
+                let at = PlaceExpr::Stretch(Box::new(list.at), Box::new(stretch), at);
+                return Ok(TypedPlace { at, ty: Ty::Slice(Box::new(of)), owner: list.owner });
             }
             let place = self.expr(&index.index, self.hint(&Ty::Int(Int::Usize)))?;
             if let Ty::Named(range, bounds) = self.look(&place.ty)
@@ -249,8 +249,8 @@ impl Checker<'_> {
                 && self.infer.unify(&bounds[0], &Ty::Int(Int::Usize))
             {
                 let stretch = self.bounds(place, &*range == "RangeInclusive", at);
-                let at = At::Stretch(Box::new(list.at), Box::new(stretch), at);
-                return Ok(Placed { at, ty: Ty::Slice(Box::new(of)), owner: list.owner });
+                let at = PlaceExpr::Stretch(Box::new(list.at), Box::new(stretch), at);
+                return Ok(TypedPlace { at, ty: Ty::Slice(Box::new(of)), owner: list.owner });
             }
             let found = self.show(&place.ty);
             if !self.infer.unify(&place.ty, &Ty::Int(Int::Usize)) {
@@ -263,19 +263,19 @@ impl Checker<'_> {
                 }));
             }
             let owner = Owner::List(Box::new(list.owner));
-            return Ok(Placed { at: At::Index(Box::new(list.at), Box::new(place.ir), at), ty: of, owner });
+            return Ok(TypedPlace { at: PlaceExpr::Index(Box::new(list.at), Box::new(place.ir), at), ty: of, owner });
         }
     }
 
     /// Lowers `map[&key]` to a call of `get` that panics if the key is missing.
-    fn index_map(&mut self, index: &syn::ExprIndex, map: Placed, args: &[Ty]) -> Result<Placed, Diagnostic> {
+    fn index_map(&mut self, index: &syn::ExprIndex, map: TypedPlace, args: &[Ty]) -> Result<TypedPlace, Diagnostic> {
         let at = start(&index.index);
         let key = self.key(&index.index, &args[0])?;
         let ordered = self.look(&map.ty).is("BTreeMap").then(|| self.type_id(&args[0]));
         let site =
-            Site { key: ordered, holds: Holds::First, ..self.site(at, &map.ty, &args[1], "BTreeMap::get") };
+            CallSite { key: ordered, holds: ReturnBorrows::First, ..self.site(at, &map.ty, &args[1], "BTreeMap::get") };
         let get = crate::natives::find("BTreeMap", "get").expect("it is there");
-        let found = Ir::Native(get, vec![Ir::Borrow(map.at, Lent::Shared, at), key], Box::new(site));
+        let found = Ir::Native(get, vec![Ir::Borrow(map.at, BorrowKind::Shared, at), key], Box::new(site));
         let option = self.put(Typed { ir: found, ty: Ty::named("Option", [args[1].clone().to(false)]) });
         let site = self.site(at, &option.ty, &args[1], "Option::expect");
         let expect = crate::natives::find("Option", "expect").expect("it is there");
@@ -309,17 +309,17 @@ impl Checker<'_> {
     }
 
     /// Converts an evaluated range to slice bounds in the format of [`Checker::stretch`].
-    pub(super) fn bounds(&mut self, range: Typed, is_closed: bool, at: Spot) -> Ir {
+    pub(super) fn bounds(&mut self, range: Typed, is_closed: bool, at: SourcePos) -> Ir {
         if !is_closed {
             return range.ir;
         }
         let slot = self.temp(&range.ty);
-        let bound = |part| Ir::Copy(At::Part(Box::new(At::Slot(slot)), part), at);
+        let bound = |part| Ir::Copy(PlaceExpr::Part(Box::new(PlaceExpr::Slot(slot)), part), at);
         let ty = self.type_id(&Ty::Int(Int::Usize));
         let one = Ir::Const(crate::value::Value::Int(1));
         let end = Ir::Math(crate::ir::Math::Add, ty, Box::new(bound(1)), Box::new(one), at);
         Ir::Block(
-            vec![Ir::Set(At::Slot(slot), Box::new(range.ir), at), Ir::List(vec![bound(0), end])],
+            vec![Ir::Set(PlaceExpr::Slot(slot), Box::new(range.ir), at), Ir::List(vec![bound(0), end])],
             Vec::new(),
         )
     }
@@ -327,12 +327,12 @@ impl Checker<'_> {
     /// Marks the enclosing closures that capture the variable in `slot` as mutating their captures.
     fn note_change(&self, slot: u16) {
         let is_around =
-            |closure: &&Inside| slot < closure.first || closure.taken.iter().any(|(_, inner)| *inner == slot);
+            |closure: &&ClosureScope| slot < closure.first || closure.taken.iter().any(|(_, inner)| *inner == slot);
         self.closures.iter().filter(is_around).for_each(|closure| closure.changes.set(true));
     }
 
     /// Checks that a place is mutable. `deed` is the verb for the error message: "assign to" or "borrow".
-    pub(super) fn may_change(&self, placed: &Placed, of: &syn::Expr, deed: &str) -> Result<(), Diagnostic> {
+    pub(super) fn may_change(&self, placed: &TypedPlace, of: &syn::Expr, deed: &str) -> Result<(), Diagnostic> {
         let at = start(of);
         let words = words(of);
         let tail = if deed == "borrow" { " as mutable" } else { "" };
@@ -349,7 +349,7 @@ impl Checker<'_> {
             Owner::Variable(slot) => {
                 self.note_change(*slot);
                 let slot = &self.slots[usize::from(*slot)];
-                if slot.is_mutable || slot.is_late && matches!(placed.at, At::Slot(_)) && deed != "borrow" {
+                if slot.is_mutable || slot.is_late && matches!(placed.at, PlaceExpr::Slot(_)) && deed != "borrow" {
                     return Ok(());
                 }
                 let what = if words == slot.name && deed != "borrow" {
@@ -384,9 +384,9 @@ impl Checker<'_> {
     }
 
     /// Reads the value at a place, by copy or by move.
-    pub(super) fn take(&mut self, placed: Placed, of: &syn::Expr) -> Result<Typed, Diagnostic> {
+    pub(super) fn take(&mut self, placed: TypedPlace, of: &syn::Expr) -> Result<Typed, Diagnostic> {
         let at = start(of);
-        if let (At::Temp(_, value), Owner::Nobody) = (&placed.at, &placed.owner) {
+        if let (PlaceExpr::Temp(_, value), Owner::Nobody) = (&placed.at, &placed.owner) {
             return Ok(Typed { ir: (**value).clone(), ty: placed.ty });
         }
         if matches!(self.look(&placed.ty), Ty::Slice(_) | Ty::Str) {
@@ -420,7 +420,7 @@ impl Checker<'_> {
 
 fn is_constant(ir: &Ir) -> bool {
     match ir {
-        Ir::Const(_) | Ir::Borrow(At::Static(_) | At::Promoted(..), Lent::Shared, _) => true,
+        Ir::Const(_) | Ir::Borrow(PlaceExpr::Static(_) | PlaceExpr::Promoted(..), BorrowKind::Shared, _) => true,
         Ir::List(parts) | Ir::Variant(_, parts) => parts.iter().all(is_constant),
         Ir::Math(_, _, a, b, _) | Ir::Repeat(a, b, _) => is_constant(a) && is_constant(b),
         Ir::Cast(_, value) | Ir::Negate(_, value, _) | Ir::Not(_, value) => is_constant(value),

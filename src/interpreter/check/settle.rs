@@ -1,8 +1,8 @@
 //! Resolves trait obligations that were deferred because their types were not yet inferred.
 
-use super::{Checker, Pending, Typed};
+use super::{Checker, Obligation, Typed};
 use crate::builtin::{BOOL_ERROR, CHAR, DURATION, FLOAT_ERROR, HEAP, INT_ERROR, INTO_STRING, STRING};
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::ir::Ir;
 use crate::types::{Int, Ty};
 
@@ -16,12 +16,12 @@ pub(super) enum Answer {
 
 impl Checker<'_> {
     /// Registers a deferred obligation that `ty` implements the trait `of`.
-    pub(super) fn ask(&mut self, ty: &Ty, of: &str, at: Spot) {
-        self.pending.push(Pending { ty: ty.clone(), of: Ty::named(of, []), at });
+    pub(super) fn ask(&mut self, ty: &Ty, of: &str, at: SourcePos) {
+        self.pending.push(Obligation { ty: ty.clone(), of: Ty::named(of, []), at });
     }
 
     /// Resolves a type that must be known at this point, or fails with "type annotations needed".
-    pub(super) fn known(&mut self, ty: &Ty, at: Spot) -> Result<Ty, Diagnostic> {
+    pub(super) fn known(&mut self, ty: &Ty, at: SourcePos) -> Result<Ty, Diagnostic> {
         if matches!(self.look(ty), Ty::Var(_)) && !self.infer.is_open_number(ty) {
             self.settle()?;
         }
@@ -36,7 +36,7 @@ impl Checker<'_> {
 
     /// Like `known`, but for positions where `rustc` could infer the type later. An unknown type is therefore
     /// reported as unsupported.
-    pub(super) fn inferred(&mut self, ty: &Ty, at: Spot) -> Result<Ty, Diagnostic> {
+    pub(super) fn inferred(&mut self, ty: &Ty, at: SourcePos) -> Result<Ty, Diagnostic> {
         self.known(ty, at).map_err(|fault| match fault.what.as_str() {
             "type annotations needed" => {
                 Diagnostic::unsupported(at, "inferring the type of this", &fault.help)
@@ -56,13 +56,13 @@ impl Checker<'_> {
 
     /// Returns whether `?` can convert the error type `from` to `to`. Defers the check if `to` is a fresh
     /// variable or still depends on inference.
-    pub(super) fn raise(&mut self, from: &Ty, to: &Ty, is_new: bool, at: Spot) -> bool {
+    pub(super) fn raise(&mut self, from: &Ty, to: &Ty, is_new: bool, at: SourcePos) -> bool {
         let to = self.look(to);
         if is_new
             || self.awaits_source(from, &to)
             || self.pending.iter().any(|it| it.of.is("From") && self.look(&it.ty) == to)
         {
-            self.pending.push(Pending { ty: to, of: Ty::named("From", [from.clone()]), at });
+            self.pending.push(Obligation { ty: to, of: Ty::named("From", [from.clone()]), at });
             return true;
         }
         self.converts_error(from, &to, at)
@@ -70,7 +70,7 @@ impl Checker<'_> {
 
     /// Returns whether the error type `from` converts to `to`. Converting `&str` to `String` needs no code,
     /// since both have the same representation.
-    fn converts_error(&mut self, from: &Ty, to: &Ty, at: Spot) -> bool {
+    fn converts_error(&mut self, from: &Ty, to: &Ty, at: SourcePos) -> bool {
         if let Some(answer) = self.own_conversion(from, to, at) {
             return matches!(answer, Answer::Yes);
         }
@@ -123,7 +123,7 @@ impl Checker<'_> {
         Ok(())
     }
 
-    fn answer(&mut self, question: &Pending) -> Answer {
+    fn answer(&mut self, question: &Obligation) -> Answer {
         if question.is_of_trait() {
             return self.answer_trait(question);
         }
@@ -324,7 +324,7 @@ impl Checker<'_> {
         if self.infer.unify(expected, found) {
             return Answer::Yes;
         }
-        Answer::No(self.mismatch(expected, found, Spot::default()).what, "")
+        Answer::No(self.mismatch(expected, found, SourcePos::default()).what, "")
     }
 
     /// Checks whether items of type `item` can be collected into the type `into`.
@@ -391,7 +391,7 @@ impl Checker<'_> {
 
     /// Evaluates the type projections `Item<…>`, `Target<…>`, `Unsigned<…>` and `Dereferenced<…>` in a
     /// signature's return type.
-    pub(super) fn project(&mut self, ty: &Ty, at: Spot) -> Result<Ty, Diagnostic> {
+    pub(super) fn project(&mut self, ty: &Ty, at: SourcePos) -> Result<Ty, Diagnostic> {
         let mut fault = None;
         let ty = ty.map(&mut |it| {
             let Ty::Named(name, args) = it else { return None };
@@ -444,7 +444,7 @@ impl Checker<'_> {
     }
 
     /// Converts a value to an iterator over `item`, like `IntoIterator::into_iter`.
-    pub(super) fn each(&mut self, value: Typed, item: &Ty, at: Spot) -> Result<Ir, Diagnostic> {
+    pub(super) fn each(&mut self, value: Typed, item: &Ty, at: SourcePos) -> Result<Ir, Diagnostic> {
         self.inferred(&value.ty, at)?;
         let ty = self.infer.full(&value.ty);
         if let Ty::Named(name, args) = &ty
@@ -474,13 +474,13 @@ impl Checker<'_> {
         self.same_items(ir, &found, item, at)
     }
 
-    fn same_items(&mut self, ir: Ir, found: &Ty, item: &Ty, at: Spot) -> Result<Ir, Diagnostic> {
+    fn same_items(&mut self, ir: Ir, found: &Ty, item: &Ty, at: SourcePos) -> Result<Ir, Diagnostic> {
         if self.infer.unify(found, item) { Ok(ir) } else { Err(self.mismatch(item, found, at)) }
     }
 
     /// Converts a value to an iterator like [`Checker::each`], but copies the items if they are references to
     /// a `Copy` type.
-    pub(super) fn copies(&mut self, value: Typed, item: &Ty, at: Spot) -> Result<Ir, Diagnostic> {
+    pub(super) fn copies(&mut self, value: Typed, item: &Ty, at: SourcePos) -> Result<Ir, Diagnostic> {
         let found = self.infer.fresh();
         let ir = self.each(value, &found, at)?;
         let (found, item) = (self.look(&found), self.look(item));
@@ -499,7 +499,7 @@ impl Checker<'_> {
 
     /// Converts a value to an iterator of map entries like [`Checker::each`], but copies borrowed keys and
     /// values, as in `mine.extend(&theirs)`.
-    pub(super) fn copied_pairs(&mut self, value: Typed, pair: &[Ty], at: Spot) -> Result<Ir, Diagnostic> {
+    pub(super) fn copied_pairs(&mut self, value: Typed, pair: &[Ty], at: SourcePos) -> Result<Ir, Diagnostic> {
         let (found, item) = (self.infer.fresh(), Ty::Tuple(pair.to_vec()));
         let ir = self.each(value, &found, at)?;
         let is_lent = |ty: &Ty| matches!(self.look(ty), Ty::Ref(..));

@@ -3,17 +3,17 @@
 use syn::Expr;
 
 use super::path::Target;
-use super::place::Placed;
+use super::place::TypedPlace;
 use super::{Checker, Typed, bare, start};
 use crate::declarations::Kind;
-use crate::diagnostic::{Diagnostic, Spot};
-use crate::ir::{At, Ir};
+use crate::diagnostic::{Diagnostic, SourcePos};
+use crate::ir::{PlaceExpr, Ir};
 use crate::types::{Name, Ty};
 
 impl Checker<'_> {
     /// Like [`Checker::fields`], but defers associated types, since the type arguments may be inferred from
     /// the field values.
-    fn open_fields(&mut self, ty: &Ty, of: &Name, variant: usize, at: Spot) -> Vec<(Name, Ty)> {
+    fn open_fields(&mut self, ty: &Ty, of: &Name, variant: usize, at: SourcePos) -> Vec<(Name, Ty)> {
         self.fields(ty, of, variant).into_iter().map(|(name, ty)| (name, self.normalised(&ty, at))).collect()
     }
 
@@ -25,7 +25,7 @@ impl Checker<'_> {
         variant: usize,
         args: &[&Expr],
         want: Option<&Ty>,
-        at: Spot,
+        at: SourcePos,
     ) -> Result<Typed, Diagnostic> {
         let own = &self.declared.world.types[of];
         let (kind, is_enum, name) =
@@ -95,8 +95,8 @@ impl Checker<'_> {
                 value
             } else {
                 let slot = self.temp(&fields[place].1);
-                steps.push(Ir::Set(At::Slot(slot), Box::new(value), field_at));
-                Ir::Move(At::Slot(slot), field_at)
+                steps.push(Ir::Set(PlaceExpr::Slot(slot), Box::new(value), field_at));
+                Ir::Move(PlaceExpr::Slot(slot), field_at)
             });
         }
         if let Some(rest) = &make.rest
@@ -108,17 +108,17 @@ impl Checker<'_> {
                 return Err(self.mismatch(&ty, &base.ty, start(rest)));
             }
             for (place, part) in parts.iter_mut().enumerate().filter(|(_, part)| part.is_none()) {
-                let at = At::Part(Box::new(base.at.clone()), place as u16);
-                let taken = Placed { at, ty: fields[place].1.clone(), owner: base.owner.clone() };
+                let at = PlaceExpr::Part(Box::new(base.at.clone()), place as u16);
+                let taken = TypedPlace { at, ty: fields[place].1.clone(), owner: base.owner.clone() };
                 *part = Some(self.take(taken, rest)?.ir);
             }
         } else if let Some(rest) = &make.rest {
             let base = self.expr(rest, Some(&ty))?;
             let base = Typed { ir: self.fit(base, &ty, start(rest))?, ty: ty.clone() };
             let slot = self.temp(&ty);
-            steps.push(Ir::Set(At::Slot(slot), Box::new(base.ir), start(rest)));
+            steps.push(Ir::Set(PlaceExpr::Slot(slot), Box::new(base.ir), start(rest)));
             for (place, part) in parts.iter_mut().enumerate() {
-                let from = At::Part(Box::new(At::Slot(slot)), place as u16);
+                let from = PlaceExpr::Part(Box::new(PlaceExpr::Slot(slot)), place as u16);
                 part.get_or_insert(Ir::Move(from, start(rest)));
             }
         }

@@ -2,12 +2,12 @@
 //! methods and associated types.
 
 use super::settle::Answer;
-use super::{Checker, Pending};
+use super::{Checker, Obligation};
 use crate::builtin::short;
 use crate::declarations::fill;
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::impls::{EQUALS, FROM, INTEGER, Impl, OPERATORS};
-use crate::ir::{Ir, Site};
+use crate::ir::{Ir, CallSite};
 use crate::library::{self, Code, Signature};
 use crate::types::Ty;
 
@@ -22,7 +22,7 @@ pub(super) struct Selections {
     depth: u32,
 }
 
-impl Pending {
+impl Obligation {
     pub(super) fn is_of_trait(&self) -> bool {
         self.of.is(EQUALS) || self.of.as_bound().is_some()
     }
@@ -58,12 +58,12 @@ impl Checker<'_> {
 
     /// Registers the obligation `ty: of`. A trait bound is tried immediately, since it may determine argument
     /// types.
-    pub(super) fn require(&mut self, ty: &Ty, of: &Ty, at: Spot) {
-        let question = Pending { ty: self.normalised(ty, at), of: self.normalised(of, at), at };
+    pub(super) fn require(&mut self, ty: &Ty, of: &Ty, at: SourcePos) {
+        let question = Obligation { ty: self.normalised(ty, at), of: self.normalised(of, at), at };
         self.try_now(question);
     }
 
-    fn try_now(&mut self, question: Pending) {
+    fn try_now(&mut self, question: Obligation) {
         if !question.is_of_trait() || !matches!(self.answer_trait(&question), Answer::Yes) {
             self.pending.push(question);
         }
@@ -71,12 +71,12 @@ impl Checker<'_> {
 
     /// Replaces each associated type in `ty` with an inference variable, which is resolved once its `impl` is
     /// known.
-    pub(super) fn normalised(&mut self, ty: &Ty, at: Spot) -> Ty {
+    pub(super) fn normalised(&mut self, ty: &Ty, at: SourcePos) -> Ty {
         ty.map(&mut |part| {
             let (of, name, types) = part.as_member()?;
             let types: Vec<Ty> = types.iter().map(|ty| self.normalised(ty, at)).collect();
             let value = self.infer.fresh();
-            self.try_now(Pending {
+            self.try_now(Obligation {
                 ty: types[0].member(of, &types[1..], name),
                 of: Ty::named(EQUALS, [value.clone()]),
                 at,
@@ -93,7 +93,7 @@ impl Checker<'_> {
         self.declared.world.normalised(self.infer.full(&ty)).map(&mut |part| self.scope.equated(part))
     }
 
-    pub(super) fn answer_trait(&mut self, Pending { ty, of, at }: &Pending) -> Answer {
+    pub(super) fn answer_trait(&mut self, Obligation { ty, of, at }: &Obligation) -> Answer {
         let Ty::Named(_, args) = of else { return Answer::Yes };
         match (of.as_bound(), ty.as_member()) {
             (Some((of, _)), _) => self.select(of, &ty.followed_by(args), None, *at),
@@ -104,7 +104,7 @@ impl Checker<'_> {
 
     /// Selects the unique `impl` of the trait `of` for `types`. If given, `member` names an associated type
     /// and the type that it must equal.
-    fn select(&mut self, of: &str, types: &[Ty], member: Option<(&str, &Ty)>, at: Spot) -> Answer {
+    fn select(&mut self, of: &str, types: &[Ty], member: Option<(&str, &Ty)>, at: SourcePos) -> Answer {
         let known: Vec<Ty> = types.iter().map(|ty| self.outlined(ty)).collect();
         if matches!(known[0], Ty::Var(_)) && of != FROM {
             return Answer::NotYet;
@@ -180,7 +180,7 @@ impl Checker<'_> {
 
     /// Checks a conversion from `from` to `to` through a user's `impl From` or a bound. Returns `None` to
     /// defer to the standard library.
-    pub(super) fn own_conversion(&mut self, from: &Ty, to: &Ty, at: Spot) -> Option<Answer> {
+    pub(super) fn own_conversion(&mut self, from: &Ty, to: &Ty, at: SourcePos) -> Option<Answer> {
         let (source, target) = (self.outlined(from), self.outlined(to));
         let is_open = matches!(source, Ty::Var(_)) || matches!(target, Ty::Var(_)) && !source.is_opaque();
         let types = [to.clone(), from.clone()];
@@ -201,20 +201,20 @@ impl Checker<'_> {
     }
 
     /// Builds the `Err` value that `?` returns, applying a matching `From` conversion if there is one.
-    pub(super) fn raised(&mut self, error: Ir, from: &Ty, to: &Ty, at: Spot) -> Ir {
+    pub(super) fn raised(&mut self, error: Ir, from: &Ty, to: &Ty, at: SourcePos) -> Ir {
         let (Ty::Named(_, from), Ty::Named(_, to)) = (from, to) else { return error };
         let ([_, from], [_, to]) = (&from[..], &to[..]) else { return error };
         if self.candidates(FROM, &[to.clone(), from.clone()]).is_empty() {
             return error;
         }
         self.made.uses.calls.extend(self.declared.world.implementations(FROM, "from"));
-        let site = Site { key: Some(self.type_id(from)), ..self.site(at, from, to, "?") };
+        let site = CallSite { key: Some(self.type_id(from)), ..self.site(at, from, to, "?") };
         Ir::Native(crate::natives::CONVERT_ERROR, vec![error], Box::new(site))
     }
 
     /// Rejects a call to an inherent method such as `add(&self)` if `rustc` would instead choose `add(self)`
     /// from an imported operator trait.
-    pub(super) fn check_unambiguous(&self, ty: &Ty, method: &Signature, at: Spot) -> Result<(), Diagnostic> {
+    pub(super) fn check_unambiguous(&self, ty: &Ty, method: &Signature, at: SourcePos) -> Result<(), Diagnostic> {
         let is_imported = |of: &str| {
             [&self.scope.imports, &self.declared.world.imports].iter().any(|imports| {
                 imports.names.contains_key(of) || imports.globs.iter().any(|glob| glob == "ops")

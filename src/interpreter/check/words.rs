@@ -6,9 +6,9 @@ use syn::parse::ParseStream;
 
 use super::{Checker, Typed, bare, start};
 use crate::builtin::{FORMAT_ERROR, FORMATTER, STRING};
-use crate::diagnostic::{Diagnostic, Spot};
-use crate::flow::Holds;
-use crate::ir::{Ir, Lent, Piece, Site};
+use crate::diagnostic::{Diagnostic, SourcePos};
+use crate::flow::ReturnBorrows;
+use crate::ir::{Ir, BorrowKind, Piece, CallSite};
 use crate::machine::Native;
 use crate::machine::words::{dbg, format, print, stop};
 use crate::types::{Int, Ty};
@@ -21,7 +21,7 @@ impl Checker<'_> {
         &mut self,
         parts: &[Expr],
         is_value: bool,
-        at: Spot,
+        at: SourcePos,
     ) -> Result<(Vec<Piece>, Typed), Diagnostic> {
         let Some(Expr::Lit(syn::ExprLit { lit: syn::Lit::Str(lit), .. })) = parts.first().map(bare) else {
             if let Some(Expr::Macro(_)) = parts.first() {
@@ -60,8 +60,8 @@ impl Checker<'_> {
     }
 
     /// Stores a parsed format string, and builds a call to the formatting function `code`.
-    fn fill(&mut self, code: Native, pieces: Vec<Piece>, values: Typed, gives: Ty, at: Spot) -> Typed {
-        let site = Site { holds: Holds::Nothing, ..self.site(at, &values.ty, &gives, "template") };
+    fn fill(&mut self, code: Native, pieces: Vec<Piece>, values: Typed, gives: Ty, at: SourcePos) -> Typed {
+        let site = CallSite { holds: ReturnBorrows::Nothing, ..self.site(at, &values.ty, &gives, "template") };
         let number = Ir::Const(Value::Int(self.made.templates.len() as i128));
         self.made.templates.push(pieces);
         Typed { ir: Ir::Native(code, vec![number, values.ir], Box::new(site)), ty: gives }
@@ -74,7 +74,7 @@ impl Checker<'_> {
         parts: &[Expr],
         end: &str,
         is_value: bool,
-        at: Spot,
+        at: SourcePos,
     ) -> Result<(Vec<Piece>, Typed), Diagnostic> {
         let (mut pieces, values) = if parts.is_empty() && !end.is_empty() {
             (Vec::new(), Typed { ir: Ir::List(Vec::new()), ty: Ty::unit() })
@@ -86,13 +86,13 @@ impl Checker<'_> {
     }
 
     /// Lowers `format!`, appending `end` to the result.
-    pub(super) fn format(&mut self, parts: &[Expr], end: &str, at: Spot) -> Result<Typed, Diagnostic> {
+    pub(super) fn format(&mut self, parts: &[Expr], end: &str, at: SourcePos) -> Result<Typed, Diagnostic> {
         let (pieces, values) = self.line(parts, end, true, at)?;
         Ok(self.fill(format, pieces, values, Ty::named(STRING, []), at))
     }
 
     /// Lowers `write!` or `writeln!` to a `Formatter` or `String`.
-    pub(super) fn write(&mut self, parts: &[Expr], end: &str, at: Spot) -> Result<Typed, Diagnostic> {
+    pub(super) fn write(&mut self, parts: &[Expr], end: &str, at: SourcePos) -> Result<Typed, Diagnostic> {
         let Some((to, parts)) = parts.split_first() else {
             return Err(Diagnostic::reading(at, "`write!` needs a destination"));
         };
@@ -107,7 +107,7 @@ impl Checker<'_> {
         &mut self,
         finish: &syn::ExprMethodCall,
     ) -> Result<Option<Typed>, Diagnostic> {
-        let (mut first, mut fields, at) = (finish, Vec::new(), Spot::from(finish.method.span()));
+        let (mut first, mut fields, at) = (finish, Vec::new(), SourcePos::from(finish.method.span()));
         while let Expr::MethodCall(call) = bare(&first.receiver) {
             first = call;
             if call.method != "field" {
@@ -165,16 +165,16 @@ impl Checker<'_> {
             })?;
         }
         self.may_change(&placed, to, "borrow")?;
-        Ok(Ir::Borrow(placed.at, Lent::Receiver, start(to)))
+        Ok(Ir::Borrow(placed.at, BorrowKind::Receiver, start(to)))
     }
 
-    fn write_into(&mut self, to: Ir, text: Typed, at: Spot) -> Typed {
+    fn write_into(&mut self, to: Ir, text: Typed, at: SourcePos) -> Typed {
         let gives = Ty::named("Result", [Ty::unit(), Ty::named(FORMAT_ERROR, [])]);
         self.native("Formatter::write_str", vec![to, text.ir], gives, at)
     }
 
     /// Requires that `ty` implements `Debug` if `is_debug` is set, and `Display` otherwise.
-    pub(super) fn shown(&mut self, ty: &Ty, is_debug: bool, at: Spot) -> Result<(), Diagnostic> {
+    pub(super) fn shown(&mut self, ty: &Ty, is_debug: bool, at: SourcePos) -> Result<(), Diagnostic> {
         if is_debug {
             self.ask(ty, "Debug", at);
             return Ok(());
@@ -190,13 +190,13 @@ impl Checker<'_> {
     }
 
     /// Lowers `print!` and related macros, appending `end` to the output.
-    pub(super) fn print(&mut self, parts: &[Expr], end: &str, at: Spot) -> Result<Typed, Diagnostic> {
+    pub(super) fn print(&mut self, parts: &[Expr], end: &str, at: SourcePos) -> Result<Typed, Diagnostic> {
         let (pieces, values) = self.line(parts, end, false, at)?;
         Ok(self.fill(print, pieces, values, Ty::unit(), at))
     }
 
     /// Lowers `dbg!`, which prints each argument with its source text and returns it.
-    pub(super) fn dbg(&mut self, of: &syn::Macro, want: Option<&Ty>, at: Spot) -> Result<Typed, Diagnostic> {
+    pub(super) fn dbg(&mut self, of: &syn::Macro, want: Option<&Ty>, at: SourcePos) -> Result<Typed, Diagnostic> {
         let parts = of
             .parse_body_with(|input: ParseStream<'_>| input.parse_terminated(with_source, syn::Token![,]))
             .map_err(|bad| Diagnostic::reading(bad.span(), bad.to_string()))?;
@@ -221,7 +221,7 @@ impl Checker<'_> {
     }
 
     /// Lowers a panic whose message is `before` followed by the formatted arguments.
-    pub(super) fn stop_with(&mut self, before: &str, parts: &[Expr], at: Spot) -> Result<Ir, Diagnostic> {
+    pub(super) fn stop_with(&mut self, before: &str, parts: &[Expr], at: SourcePos) -> Result<Ir, Diagnostic> {
         let (mut pieces, values) = self.template(parts, false, at)?;
         if let [] | [Piece::Text(_)] = &pieces[..] {
             let text = if let Some(Piece::Text(text)) = pieces.first() { text } else { "" };
@@ -232,7 +232,7 @@ impl Checker<'_> {
     }
 
     /// Builds a panic whose message is formatted at run time by the native function `code`.
-    pub(super) fn telling(&mut self, code: Native, pieces: Vec<Piece>, values: Typed, at: Spot) -> Ir {
+    pub(super) fn telling(&mut self, code: Native, pieces: Vec<Piece>, values: Typed, at: SourcePos) -> Ir {
         let told = self.fill(code, pieces, values, Ty::Never, at).ir;
         // The trailing `Stop` tells the borrow checker that execution does not continue.
         Ir::Block(vec![told, Ir::Stop(Box::new(Diagnostic::running(at, "explicit panic")))], Vec::new())

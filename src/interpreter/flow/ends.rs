@@ -4,9 +4,9 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use super::graph::{Graph, Loan, Path, Stays, Step, Var, Way};
+use super::graph::{Graph, Loan, Path, BorrowsVariable, Step, Var, Projection};
 use super::{Flow, State};
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::ir::Lambda;
 use crate::types::Ty;
 
@@ -16,7 +16,7 @@ const PARAMS: usize = 32;
 /// Returns whether a loan borrows a variable selected by `is_there` directly, rather than through a
 /// reference, and so ends with that variable.
 fn is_of(loan: &Loan, is_there: impl Fn(usize) -> bool) -> bool {
-    is_there(loan.of.root) && !loan.of.way.contains(&Way::Deref)
+    is_there(loan.of.root) && !loan.of.way.contains(&Projection::Deref)
 }
 
 /// Gives reference parameters placeholder loans, to track where their references flow.
@@ -55,7 +55,7 @@ pub(super) fn returned(flow: &Flow<'_, '_>, state: &State, value: Var) -> Result
         let is_inside = |lambda: &Lambda| lambda.own.contains(&(slot as u16)) && lambda.lent(slot).is_none();
         slot < slots.len() && flow.inside.is_none_or(is_inside)
     };
-    let ends = |loan: &&Loan| is_of(loan, is_own) || loan.closure == Some(Stays::Yes) && is_own(loan.of.root);
+    let ends = |loan: &&Loan| is_of(loan, is_own) || loan.closure == Some(BorrowsVariable::Yes) && is_own(loan.of.root);
     let held = state.of(value);
     if let Some(slot) =
         held.iter().map(|loan| usize::MAX - flow.graph.loans[*loan].of.root).find(|slot| *slot < PARAMS)
@@ -83,7 +83,7 @@ pub(super) fn returned(flow: &Flow<'_, '_>, state: &State, value: Var) -> Result
 
 /// Checks that references stored behind the parameter `into` live long enough, since its referent outlives
 /// the function.
-pub(super) fn put(flow: &Flow<'_, '_>, into: Var, put: &BTreeSet<usize>, at: Spot) -> Result<(), Diagnostic> {
+pub(super) fn put(flow: &Flow<'_, '_>, into: Var, put: &BTreeSet<usize>, at: SourcePos) -> Result<(), Diagnostic> {
     let (graph, takers) = (&flow.graph, flow.graph.takers.get(into).copied().unwrap_or(u32::MAX));
     if takers == u32::MAX {
         return Ok(());

@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use crate::declarations::Declarations;
-use crate::diagnostic::Spot;
-use crate::ir::{At, Ir, Label, Lambda, Lent, Slot};
+use crate::diagnostic::SourcePos;
+use crate::ir::{PlaceExpr, Ir, Label, Lambda, BorrowKind, Slot};
 use crate::types::Ty;
 pub(crate) use closures::named_fields;
 
@@ -26,11 +26,11 @@ const LOOKUPS: [&str; 4] = ["get_mut", "range_mut", "remove", "split_off"];
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Path {
     pub(super) root: Var,
-    pub(super) way: Vec<Way>,
+    pub(super) way: Vec<Projection>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Way {
+pub(super) enum Projection {
     Part(u16),
     /// An unspecified element of a list.
     Item,
@@ -38,7 +38,7 @@ pub(super) enum Way {
 }
 
 impl Path {
-    fn then(mut self, way: Way) -> Self {
+    fn then(mut self, way: Projection) -> Self {
         self.way.push(way);
         self
     }
@@ -56,12 +56,12 @@ pub(super) struct Loan {
     pub(super) is_kept: bool,
     /// Set if a closure captured this borrow. Says whether the closure refers to the variable itself rather
     /// than to a copy of the reference in it.
-    pub(super) closure: Option<Stays>,
-    pub(super) at: Spot,
+    pub(super) closure: Option<BorrowsVariable>,
+    pub(super) at: SourcePos,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Stays {
+pub(super) enum BorrowsVariable {
     Yes,
     No,
 }
@@ -69,12 +69,12 @@ pub(super) enum Stays {
 #[derive(Clone, Debug)]
 pub(super) enum Step {
     /// Copies the value at a place into a variable.
-    Copy(Path, Var, Spot),
-    Move(Path, Var, Spot),
+    Copy(Path, Var, SourcePos),
+    Move(Path, Var, SourcePos),
     /// Creates a reference for the loan with this index, and stores it in a variable.
     Lend(usize, Var),
     /// Assigns a variable's value to a place.
-    Set(Path, Var, Spot),
+    Set(Path, Var, SourcePos),
     /// Gives the destination variable the union of the source variables' loans.
     Join(Vec<Var>, Var),
     /// Builds a tuple, struct or list. The destination holds the loans of all parts, without distinguishing
@@ -88,12 +88,12 @@ pub(super) enum Step {
         /// The arguments whose borrows may be stored in the receiver, as by `push`.
         pours: Vec<Var>,
         into: Var,
-        what: Holds,
+        what: ReturnBorrows,
         /// The receiver's two-phase loan, if any, which becomes mutable at this call.
         begins: Option<usize>,
     },
     /// Stores the listed values in the collection that the first variable refers to.
-    Put(Var, Vec<Var>, Spot),
+    Put(Var, Vec<Var>, SourcePos),
     Use(Var),
     /// Returns the variable's value from the function.
     Return(Var),
@@ -179,7 +179,7 @@ impl<'a> Graph<'a> {
         self.add(Step::Return(value));
     }
 
-    fn lend(&mut self, of: Path, is_mutable: bool, is_later: bool, at: Spot) -> Var {
+    fn lend(&mut self, of: Path, is_mutable: bool, is_later: bool, at: SourcePos) -> Var {
         let into = self.var();
         self.loans.push(Loan { of, is_mutable, is_later, is_kept: false, closure: None, at });
         self.add(Step::Lend(self.loans.len() - 1, into));
@@ -216,7 +216,7 @@ impl<'a> Graph<'a> {
                 if path.way.is_empty()
                     && matches!(self.slots.get(path.root).map(|slot| &slot.ty), Some(Ty::Ref(true, _)))
                 {
-                    return self.lend(path.then(Way::Deref), true, false, spot);
+                    return self.lend(path.then(Projection::Deref), true, false, spot);
                 }
                 let into = self.var();
                 self.add(Step::Copy(path, into, spot));
@@ -230,7 +230,7 @@ impl<'a> Graph<'a> {
             }
             Ir::Borrow(at, lent, spot) => {
                 let path = self.path(at);
-                self.lend(path, matches!(lent, Lent::Mutable | Lent::Receiver), false, *spot)
+                self.lend(path, matches!(lent, BorrowKind::Mutable | BorrowKind::Receiver), false, *spot)
             }
             Ir::Set(at, value, spot) => {
                 let value = self.value(value);
@@ -331,7 +331,7 @@ impl<'a> Graph<'a> {
                     holds,
                     pours: Vec::new(),
                     into: into_slot,
-                    what: Holds::Values,
+                    what: ReturnBorrows::Values,
                     begins: None,
                 });
                 self.lead(inside);
@@ -400,12 +400,12 @@ impl<'a> Graph<'a> {
                 self.add(Step::Join(vec![value], into));
                 into
             }
-            Ir::Call(_, args, _, Holds::AtMost(_), at) if self.is_lenient => {
-                self.call(args, Holds::Nothing, "", *at)
+            Ir::Call(_, args, _, ReturnBorrows::AtMost(_), at) if self.is_lenient => {
+                self.call(args, ReturnBorrows::Nothing, "", *at)
             }
             Ir::Call(_, args, _, gives, at) => self.call(args, *gives, "", *at),
             Ir::Native(_, args, site) => {
-                let holds = if self.is_lenient && site.may_hold_less { Holds::Nothing } else { site.holds };
+                let holds = if self.is_lenient && site.may_hold_less { ReturnBorrows::Nothing } else { site.holds };
                 self.call(args, holds, site.name.rsplit(':').next().unwrap_or_default(), site.at)
             }
             Ir::CallValue(at, args, spot) => {
@@ -415,7 +415,7 @@ impl<'a> Graph<'a> {
                 let (mut args, _) = self.arguments(args);
                 args.push(closure);
                 let into = self.var();
-                let what = Holds::Nothing;
+                let what = ReturnBorrows::Nothing;
                 self.add(Step::Call { args, holds: Vec::new(), pours: Vec::new(), into, what, begins: None });
                 into
             }
@@ -459,7 +459,7 @@ impl<'a> Graph<'a> {
         for (place, arg) in args.iter().enumerate() {
             ready.push(match arg {
                 // The receiver is a two-phase borrow, which allows `list.push(list.len())`.
-                Ir::Borrow(of, Lent::Receiver, spot) if place == 0 => {
+                Ir::Borrow(of, BorrowKind::Receiver, spot) if place == 0 => {
                     let path = self.path(of);
                     let lent = self.lend(path.clone(), true, true, *spot);
                     begins = Some(self.loans.len() - 1);
@@ -469,11 +469,11 @@ impl<'a> Graph<'a> {
                     lent
                 }
                 // A reborrowed `&mut` argument is also two-phase: `send(net, net.me)`.
-                Ir::Copy(of @ At::Slot(slot), spot)
+                Ir::Copy(of @ PlaceExpr::Slot(slot), spot)
                     if place + 1 < args.len()
                         && matches!(self.slots[usize::from(*slot)].ty, Ty::Ref(true, _)) =>
                 {
-                    let path = self.path(of).then(Way::Deref);
+                    let path = self.path(of).then(Projection::Deref);
                     reserved.push((place, path.clone(), *spot));
                     self.lend(path, true, true, *spot)
                 }
@@ -489,7 +489,7 @@ impl<'a> Graph<'a> {
 
     /// Adds the steps for a function call. `name` is the library method's name, or empty for a user-defined
     /// function.
-    fn call(&mut self, args: &[Ir], what: Holds, name: &str, at: Spot) -> Var {
+    fn call(&mut self, args: &[Ir], what: ReturnBorrows, name: &str, at: SourcePos) -> Var {
         let (ready, begins) = self.arguments(args);
         let into = self.var();
         let values: Vec<Var> = ready
@@ -499,16 +499,16 @@ impl<'a> Graph<'a> {
             .map(|(var, _)| *var)
             .collect();
         let holds = match what {
-            Holds::Nothing | Holds::Inner => Vec::new(),
-            Holds::First => ready.iter().take(1).copied().collect(),
-            Holds::Of(bits) | Holds::AtMost(bits) => ready
+            ReturnBorrows::Nothing | ReturnBorrows::Inner => Vec::new(),
+            ReturnBorrows::First => ready.iter().take(1).copied().collect(),
+            ReturnBorrows::Of(bits) | ReturnBorrows::AtMost(bits) => ready
                 .iter()
                 .enumerate()
                 .filter(|(place, _)| bits >> place.min(&31) & 1 == 1)
                 .map(|it| *it.1)
                 .collect(),
-            Holds::Values => values.clone(),
-            Holds::All => ready.clone(),
+            ReturnBorrows::Values => values.clone(),
+            ReturnBorrows::All => ready.clone(),
         };
         let keeps = if self.is_lenient {
             name.starts_with("push") || name == "insert"
@@ -526,7 +526,7 @@ impl<'a> Graph<'a> {
 
 /// The arguments from which a call's result may borrow.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Holds {
+pub(crate) enum ReturnBorrows {
     Nothing,
     /// The result may borrow from the receiver.
     First,

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::Flow;
-use super::graph::{Step, Var, Way};
+use super::graph::{Step, Var, Projection};
 
 impl Flow<'_, '_> {
     /// Returns the variables that are live at the start of each block.
@@ -56,7 +56,7 @@ impl Flow<'_, '_> {
             Step::Set(path, value, _) => {
                 if path.way.is_empty() {
                     needed.remove(&path.root);
-                } else if path.way.contains(&Way::Deref) {
+                } else if path.way.contains(&Projection::Deref) {
                     needed.insert(path.root);
                 }
                 needed.insert(*value);

@@ -2,7 +2,7 @@
 
 use super::{Declared, Mode, Scope, written};
 use crate::declarations::fill;
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::impls::Impl;
 use crate::types::Ty;
 
@@ -39,7 +39,7 @@ impl<'a> Declared<'a> {
             args.is_empty()
                 || self.having.iter().filter(|(other, ty)| *other == of && ty == name).count() == 1
         };
-        let Spot { line, column } = item.impl_token.span.into();
+        let SourcePos { line, column } = item.impl_token.span.into();
         let owner = match &on {
             // Register these functions with the type's inherent ones, where the host looks for the functions
             // that it calls.
@@ -63,7 +63,7 @@ impl<'a> Declared<'a> {
     }
 
     /// Rejects blanket, orphan and overlapping `impl`s, which could make a call ambiguous.
-    fn check_coherence(&self, header: &Impl, at: Spot) -> Result<(), Diagnostic> {
+    fn check_coherence(&self, header: &Impl, at: SourcePos) -> Result<(), Diagnostic> {
         let (on, of) = (&header.types[0], Ty::named(&header.of, &header.types[1..]));
         if on.is_opaque()
             || !self.world.is_own(on)

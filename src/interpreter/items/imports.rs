@@ -8,7 +8,7 @@ use super::{ABSENT, Declared, Scope};
 use crate::builtin;
 use crate::check::nearest;
 use crate::declarations::Imports;
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::types::Ty;
 
 /// The known items of the standard library modules that learners commonly import from.
@@ -158,7 +158,7 @@ impl Declared<'_> {
 
     /// Checks that every top-level import exists and that no name is imported twice.
     pub(super) fn check_imports(&self, items: &[&syn::Item]) -> Result<(), Diagnostic> {
-        let mut known: BTreeMap<String, Spot> = BTreeMap::new();
+        let mut known: BTreeMap<String, SourcePos> = BTreeMap::new();
         for item in items {
             if let syn::Item::Use(item) = item {
                 self.mode.recover(self.check_import(&item.tree, &mut Vec::new(), &mut known), || ())?;
@@ -171,7 +171,7 @@ impl Declared<'_> {
         &self,
         tree: &UseTree,
         before: &mut Vec<String>,
-        known: &mut BTreeMap<String, Spot>,
+        known: &mut BTreeMap<String, SourcePos>,
     ) -> Result<(), Diagnostic> {
         let (word, name) = match tree {
             UseTree::Path(path) => {
@@ -192,7 +192,7 @@ impl Declared<'_> {
             return Ok(());
         }
         self.check_word(word, before)?;
-        let at = Spot::from(name.span());
+        let at = SourcePos::from(name.span());
         match known.insert(name.to_string(), at) {
             Some(first) if name != "_" => {
                 let fault = Diagnostic::reading(at, format!("the name `{name}` is defined multiple times"));

@@ -6,7 +6,7 @@
 use syn::{Item, Stmt};
 
 use super::{Declared, Scope};
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 
 /// Returns whether this kind of item is supported at the top level of a function body.
 pub(crate) fn is_known_within(item: &Item) -> bool {
@@ -53,7 +53,7 @@ impl<'a> Declared<'a> {
                 }
                 _ => None,
             };
-            let ends = (Spot::from(braces.open()), Spot::from(braces.close()));
+            let ends = (SourcePos::from(braces.open()), SourcePos::from(braces.close()));
             self.inner.extend(name.map(|name| (name.to_string(), ends.0, ends.1)));
             if is_type(item) {
                 items.push(item);
@@ -63,7 +63,7 @@ impl<'a> Declared<'a> {
 
     /// Returns whether `name` refers to a function-local type from outside that function.
     pub(crate) fn is_elsewhere(&self, name: &syn::Ident) -> bool {
-        let at = Spot::from(name.span());
+        let at = SourcePos::from(name.span());
         self.inner.iter().any(|(inner, start, end)| name == inner && !(*start..=*end).contains(&at))
     }
 

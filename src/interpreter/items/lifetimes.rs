@@ -2,17 +2,17 @@
 
 use syn::{FnArg, GenericArgument, GenericParam, PathArguments, ReturnType, Type, TypeParamBound};
 
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::types::Ty;
 
 /// The named lifetimes in a type, and the positions of its references with elided lifetimes.
 #[derive(Default)]
-struct Named {
+struct Lifetimes {
     names: Vec<String>,
-    unnamed: Vec<Spot>,
+    unnamed: Vec<SourcePos>,
 }
 
-impl Named {
+impl Lifetimes {
     fn of(input: &FnArg) -> Self {
         let mut found = Self::default();
         match input {
@@ -53,8 +53,8 @@ impl Named {
 }
 
 /// Returns the position of the first reference in `ty` with an elided lifetime.
-pub(super) fn without_name(ty: &Type) -> Option<Spot> {
-    let mut named = Named::default();
+pub(super) fn without_name(ty: &Type) -> Option<SourcePos> {
+    let mut named = Lifetimes::default();
     named.read(ty);
     named.unnamed.first().copied()
 }
@@ -68,16 +68,16 @@ fn has_bounds(sig: &syn::Signature) -> bool {
 /// Returns, for each parameter, a bit mask of the parameters whose references may be stored in it. For
 /// example, `&mut Vec<&'a T>` accepts references with the lifetime `'a`.
 pub(crate) fn takers(sig: &syn::Signature) -> Vec<u32> {
-    let all: Vec<Named> = sig.inputs.iter().map(Named::of).collect();
+    let all: Vec<Lifetimes> = sig.inputs.iter().map(Lifetimes::of).collect();
     let takes = |(place, input): (usize, &FnArg)| {
         let FnArg::Typed(param) = input else { return u32::MAX };
         let Type::Reference(to) = &*param.ty else { return u32::MAX };
-        let mut inner = Named::default();
+        let mut inner = Lifetimes::default();
         inner.read(&to.elem);
         if to.mutability.is_none() || inner.names.is_empty() && inner.unnamed.is_empty() || has_bounds(sig) {
             return u32::MAX;
         }
-        let may_be = |(other, named): (usize, &Named)| {
+        let may_be = |(other, named): (usize, &Lifetimes)| {
             other == place || named.names.iter().any(|name| name == "static" || inner.names.contains(name))
         };
         (0..).zip(&all).take(32).filter(|it| may_be(*it)).fold(0, |bits, (other, _)| bits | 1 << other)
@@ -104,7 +104,7 @@ pub(super) fn lenders(
         });
     });
     let ReturnType::Type(_, ty) = &sig.output else { return Ok(0) };
-    let mut output = Named::default();
+    let mut output = Lifetimes::default();
     output.read(ty);
     if let Some(at) = output.unnamed.first()
         && !from_self
@@ -131,7 +131,7 @@ pub(super) fn lenders(
         u32::MAX
     };
     for (place, input) in sig.inputs.iter().enumerate().take(32) {
-        let (input_names, is_self) = (Named::of(input), matches!(input, FnArg::Receiver(_)));
+        let (input_names, is_self) = (Lifetimes::of(input), matches!(input, FnArg::Receiver(_)));
         // A lifetime declared on the `impl` refers to data inside `self`.
         let is_of_impl = |name: &String| {
             is_self && !sig.generics.lifetimes().any(|it| it.lifetime.ident == name) && name != "static"
@@ -154,10 +154,10 @@ pub(crate) fn may_lend_less(sig: &syn::Signature, lenders: u32) -> bool {
             _ => true,
         });
     }
-    let mut output = Named::default();
+    let mut output = Lifetimes::default();
     output.read(ty);
     let has_other_lifetime = |input: &FnArg| {
-        let own = Named::of(input);
+        let own = Lifetimes::of(input);
         !own.unnamed.is_empty() || own.names.iter().any(|name| !output.names.contains(name))
     };
     has_bounds(sig)

@@ -4,7 +4,7 @@ use syn::{GenericParam, ReturnType, TypeParamBound, WherePredicate};
 
 use super::{ABSENT, Declared, Scope, unknown};
 use crate::builtin::{self, FORMAT_ERROR, UNKNOWN};
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::machine::PARTS;
 use crate::text::in_crate;
 use crate::types::{Int, MAX_TYPE_PARTS, Name, Ty, too_large};
@@ -225,7 +225,7 @@ impl Declared<'_> {
                 let fault = Diagnostic::reading(to.star_token.span, "a raw pointer isn't supported here");
                 return Err(fault.help("write `&`, or store the value directly in the struct"));
             }
-            _ => return Err(Diagnostic::reading(Spot::default(), "this type isn't supported here")),
+            _ => return Err(Diagnostic::reading(SourcePos::default(), "this type isn't supported here")),
         })
     }
 
@@ -346,7 +346,7 @@ impl Declared<'_> {
         alias: &syn::ItemType,
         args: &[Ty],
         scope: &Scope,
-        at: Spot,
+        at: SourcePos,
     ) -> Result<Ty, Diagnostic> {
         const MAX_EXPANSIONS: u32 = 20_000;
         let (name, mut inner) = (alias.ident.to_string(), scope.clone());
@@ -379,7 +379,7 @@ impl Declared<'_> {
     fn alone(&self, name: &syn::Ident) -> Option<&super::Constant<'_>> {
         let around = self.bodies.iter().rfind(|body| {
             let braces = body.block.brace_token.span;
-            (Spot::from(braces.open())..Spot::from(braces.close())).contains(&Spot::from(name.span()))
+            (SourcePos::from(braces.open())..SourcePos::from(braces.close())).contains(&SourcePos::from(name.span()))
         });
         let local = around.and_then(|body| {
             self.constants.get(&body.scope.imports.names.get(&name.to_string())?.join("::"))
@@ -443,7 +443,7 @@ impl Declared<'_> {
     }
 }
 
-fn wrong_count(at: Spot, name: &str, expected: usize, written: usize) -> Diagnostic {
+fn wrong_count(at: SourcePos, name: &str, expected: usize, written: usize) -> Diagnostic {
     Diagnostic::reading(at, format!("`{name}` takes {expected} types in `<…>`, but has {written}"))
 }
 

@@ -3,7 +3,7 @@
 
 use super::Declared;
 use crate::builtin::{FORMAT_ERROR, FORMATTER};
-use crate::declarations::{DEBUG, Written};
+use crate::declarations::{DEBUG, ManualImpl};
 use crate::diagnostic::Diagnostic;
 use crate::types::Ty;
 
@@ -72,7 +72,7 @@ impl Declared<'_> {
         let is_plain = |(subject, bound): &&(Ty, Ty)| {
             !subject.has_member() && bound.as_bound().is_none() && !bound.is("Into")
         };
-        let written = Written {
+        let written = ManualImpl {
             method,
             bounds: found.bounds.iter().filter(is_plain).cloned().collect(),
             function: self.world.id(found),

@@ -1,7 +1,7 @@
 //! Converts values into iterators, like `IntoIterator`. The parent module advances them.
 
 use super::Iter;
-use crate::machine::{Machine, Out};
+use crate::machine::{Machine, EvalResult};
 use crate::types::{Int, Ty};
 use crate::value::Value;
 
@@ -9,13 +9,13 @@ use crate::value::Value;
 /// `Declarations::items`, and `of` is the integer type of an unbounded range.
 #[derive(Clone, Copy, Debug)]
 #[doc(hidden)]
-pub struct Way {
+pub struct IterConversion {
     pub(crate) how: &'static str,
     pub(crate) of: Int,
     is_hashed: bool,
 }
 
-impl Way {
+impl IterConversion {
     /// Returns the iterator conversion for values of type `ty`.
     pub(crate) fn of(ty: &Ty, machine: &Machine<'_>) -> Self {
         let (item, how) = machine.program.world.items(ty).unwrap_or((Ty::Never, "values"));
@@ -23,7 +23,7 @@ impl Way {
         Self { how, of: if let Ty::Int(int) = item { int } else { Int::I32 }, is_hashed }
     }
 
-    pub(crate) fn begin(self, value: Value, machine: &mut Machine<'_>) -> Out<Iter> {
+    pub(crate) fn begin(self, value: Value, machine: &mut Machine<'_>) -> EvalResult<Iter> {
         let bound = |place: usize| match value.parts().get(place) {
             Some(Value::Int(bound)) => *bound,
             _ => 0,
@@ -47,7 +47,7 @@ impl Way {
 
 impl Iter {
     /// Reorders the sorted items of a `HashMap` or `HashSet` into its simulated iteration order.
-    pub(crate) fn hashed(self, machine: &mut Machine<'_>) -> Out<Self> {
+    pub(crate) fn hashed(self, machine: &mut Machine<'_>) -> EvalResult<Self> {
         let mut sorted = self.rest(machine)?;
         let items: Vec<Value> = hash_order(sorted.len()).map(|at| std::mem::take(&mut sorted[at])).collect();
         Ok(Self::Values(items.into_iter()))

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use super::{Machine, Out, Stop};
+use super::{Machine, EvalResult, Unwind};
 use crate::builtin::{FLOAT, FLOAT32};
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::ir::Math;
 use crate::types::{Int, Ty};
 use crate::value::Value;
@@ -32,7 +32,7 @@ impl Machine<'_> {
         if let Ty::Int(int) = self.program.types[ty as usize] { Some(int) } else { None }
     }
 
-    pub(super) fn negate(&self, ty: u32, value: &Value, spot: Spot) -> Out {
+    pub(super) fn negate(&self, ty: u32, value: &Value, spot: SourcePos) -> EvalResult {
         match (value, self.int(ty)) {
             (Value::Int(value), Some(int)) if int.holds(-value) => Ok(Value::Int(-value)),
             (Value::Float(value), _) => Ok(Value::float(-value)),
@@ -40,7 +40,7 @@ impl Machine<'_> {
         }
     }
 
-    pub(crate) fn math(&self, math: Math, ty: u32, a: &Value, b: &Value, spot: Spot) -> Out {
+    pub(crate) fn math(&self, math: Math, ty: u32, a: &Value, b: &Value, spot: SourcePos) -> EvalResult {
         let deref = |value: &Value| match value {
             Value::Ref(place) => self.look(self.to_list(*place)).clone(),
             value => value.clone(),
@@ -51,7 +51,7 @@ impl Machine<'_> {
                 Err(what) => {
                     let is_below = math == Math::Sub && !int.is_signed();
                     let help = if is_below { "an unsigned number can't go below 0" } else { "" };
-                    Err(Stop::Diagnostic(Box::new(Diagnostic::running(spot, what).help(help))))
+                    Err(Unwind::Diagnostic(Box::new(Diagnostic::running(spot, what).help(help))))
                 }
             },
             (Value::Int(a), Value::Int(b), None) => {

@@ -2,9 +2,9 @@
 
 use std::cmp::Ordering;
 
-use super::{By, Machine, Out, STEPS, Stop};
+use super::{ComparisonType, Machine, EvalResult, STEPS, Unwind};
 use crate::declarations::DEBUG;
-use crate::ir::Site;
+use crate::ir::CallSite;
 use crate::types::Ty;
 use crate::value::Value;
 
@@ -17,10 +17,10 @@ const MAX_PATH: usize = 80;
 ///
 /// The first difference is described in the help text and costs no steps, because a run's hash depends on the
 /// message and the step count.
-pub(crate) fn stop_unequal(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> Out {
+pub(crate) fn stop_unequal(m: &mut Machine<'_>, args: Vec<Value>, site: &CallSite) -> EvalResult {
     let (values, types) = (args[1].clone(), m.resolved(&m.program.types[site.on as usize]));
     let mut stopped = super::words::stop(m, args, site);
-    if let (Err(Stop::Diagnostic(fault)), [.., left, right], Ty::Tuple(types)) =
+    if let (Err(Unwind::Diagnostic(fault)), [.., left, right], Ty::Tuple(types)) =
         (&mut stopped, values.parts(), &*types)
         && fault.help.is_empty()
     {
@@ -47,7 +47,7 @@ fn sentence(path: &str, left: &str, right: &str) -> String {
 impl Machine<'_> {
     /// Describes the first difference between two unequal values located at `path`. Returns an empty string
     /// if there is nothing more specific to show than the two whole values.
-    fn difference(&mut self, left: &Value, right: &Value, ty: &Ty, path: &str) -> Out<String> {
+    fn difference(&mut self, left: &Value, right: &Value, ty: &Ty, path: &str) -> EvalResult<String> {
         let (world, ty) = (&self.program.world, ty.pointee());
         let (left, right) = (self.unlent(left)?, self.unlent(right)?);
         if let (Value::Str(left), Value::Str(right)) = (&*left, &*right)
@@ -75,7 +75,7 @@ impl Machine<'_> {
                 ("BTreeMap" | "BTreeSet", _) => {
                     return self.key_difference(a, b, args, &self.by(&args[0]), path);
                 }
-                ("HashMap" | "HashSet", _) => return self.key_difference(a, b, args, &By::DERIVED, path),
+                ("HashMap" | "HashSet", _) => return self.key_difference(a, b, args, &ComparisonType::DERIVED, path),
                 ("Option", _) if !a.is_empty() => return self.difference(&a[0], &b[0], &args[0], path),
                 (_, Some(own)) => {
                     let fields = own.variants[usize::from(left.tag())].fields.iter();
@@ -95,7 +95,7 @@ impl Machine<'_> {
         if path.is_empty() { Ok(String::new()) } else { self.both_sides(Some(&left), Some(&right), ty, path) }
     }
 
-    fn list_difference(&mut self, left: &[Value], right: &[Value], item: &Ty, path: &str) -> Out<String> {
+    fn list_difference(&mut self, left: &[Value], right: &[Value], item: &Ty, path: &str) -> EvalResult<String> {
         let (by, shorter) = (self.by(item), left.len().min(right.len()));
         for (nth, (a, b)) in left.iter().zip(right).enumerate() {
             if !self.equal(a, b, &by)? {
@@ -112,9 +112,9 @@ impl Machine<'_> {
         left: &[Value],
         right: &[Value],
         types: &[Ty],
-        order: &By,
+        order: &ComparisonType,
         path: &str,
-    ) -> Out<String> {
+    ) -> EvalResult<String> {
         for nth in 0..left.len().max(right.len()) {
             let entries = [left.get(nth), right.get(nth)];
             let keys = entries.map(|entry| if types.len() == 2 { entry?.parts().first() } else { entry });
@@ -156,11 +156,11 @@ impl Machine<'_> {
         right: Option<&Value>,
         ty: &Ty,
         path: &str,
-    ) -> Out<String> {
+    ) -> EvalResult<String> {
         Ok(sentence(path, &self.brief(left, ty)?, &self.brief(right, ty)?))
     }
 
-    fn brief(&mut self, value: Option<&Value>, ty: &Ty) -> Out<String> {
+    fn brief(&mut self, value: Option<&Value>, ty: &Ty) -> EvalResult<String> {
         let Some(value) = value else { return Ok("nothing".to_owned()) };
         Ok(cut(&self.debug(String::new(), value, ty)?, MAX_VALUE))
     }

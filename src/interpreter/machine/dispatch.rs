@@ -1,16 +1,16 @@
 //! Dispatches trait method calls. A generic function is type-checked only once, so the `impl` is chosen at
 //! run time, when the type arguments are known.
 
-use super::{Machine, Out, calculate, calculate_float};
-use crate::diagnostic::Spot;
+use super::{Machine, EvalResult, calculate, calculate_float};
+use crate::diagnostic::SourcePos;
 use crate::impls::{Impl, operator};
-use crate::ir::Site;
+use crate::ir::CallSite;
 use crate::types::Ty;
 use crate::value::Value;
 
 /// Calls the trait method identified by `site.on`, which is a [`Ty::member`]. `site.key` is a tuple of the
 /// method's own type arguments.
-pub(crate) fn dispatch(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> Out {
+pub(crate) fn dispatch(m: &mut Machine<'_>, args: Vec<Value>, site: &CallSite) -> EvalResult {
     let program = m.program;
     let method = m.resolved(&program.types[site.on as usize]);
     let own = site.key.map(|key| m.resolved(&program.types[key as usize]));
@@ -45,8 +45,8 @@ impl Machine<'_> {
         name: &str,
         types: Vec<Ty>,
         args: Vec<Value>,
-        at: Spot,
-    ) -> Out {
+        at: SourcePos,
+    ) -> EvalResult {
         let world = &self.program.world;
         let Some(function) = world.functions.get(&(block.owner.clone(), name.into())) else {
             return self.fail(at, format!("`{name}` of `{}` isn't supported here", block.of));

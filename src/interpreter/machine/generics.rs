@@ -6,9 +6,9 @@
 use std::borrow::Cow;
 use std::sync::Arc;
 
-use super::{Machine, Out};
-use crate::declarations::Written;
-use crate::diagnostic::Spot;
+use super::{Machine, EvalResult};
+use crate::declarations::ManualImpl;
+use crate::diagnostic::SourcePos;
 use crate::ir::TyId;
 use crate::types::{MAX_TYPE_PARTS, Name, Ty};
 use crate::value::{Place, Value};
@@ -33,8 +33,8 @@ impl Machine<'_> {
         function: u32,
         types: &[(Name, TyId)],
         start: usize,
-        at: Spot,
-    ) -> Out {
+        at: SourcePos,
+    ) -> EvalResult {
         let resolve = |(name, ty): &(Name, TyId)| {
             (name.clone(), self.resolved(&self.program.types[*ty as usize]).into_owned())
         };
@@ -44,7 +44,7 @@ impl Machine<'_> {
 
     /// Calls a user-defined `eq`, `cmp`, `partial_cmp` or `fmt` method. `types` holds the type arguments of
     /// its `Self` type.
-    pub(super) fn call_written(&mut self, written: &Written, types: &[Ty], args: [Value; 2]) -> Out {
+    pub(super) fn call_written(&mut self, written: &ManualImpl, types: &[Ty], args: [Value; 2]) -> EvalResult {
         let start = self.stack.len();
         self.stack.extend(args);
         // Use the function's own position as the call site, so that the call is not recorded in `traced`.
@@ -60,8 +60,8 @@ impl Machine<'_> {
         function: u32,
         arguments: TypeArguments,
         start: usize,
-        at: Spot,
-    ) -> Out {
+        at: SourcePos,
+    ) -> EvalResult {
         if arguments.iter().any(|(_, ty)| ty.size(&mut |_| 1) > MAX_TYPE_PARTS) {
             return self.full(at, format!("a type of this call has more than {MAX_TYPE_PARTS} parts"));
         }
@@ -73,11 +73,11 @@ impl Machine<'_> {
 
     /// Returns a direct reference to `value`. A value that is not already a reference is copied onto the
     /// stack, and the caller must pop it.
-    pub(super) fn lend(&mut self, value: &Value) -> Out {
+    pub(super) fn lend(&mut self, value: &Value) -> EvalResult {
         if let Value::Ref(place) = value {
             return Ok(Value::Ref(self.to_list(*place)));
         }
-        self.pay(value.weight(), Spot::default())?;
+        self.pay(value.weight(), SourcePos::default())?;
         self.stack.push(value.clone());
         Ok(Value::Ref(Place::slot(self.stack.len() - 1)))
     }

@@ -4,8 +4,8 @@
 //! iterator repeatedly, which `rustc` rejects. Without a limit, that would overflow the host's stack or, with
 //! `cycle`, exhaust its memory.
 
-use super::{Machine, Out};
-use crate::diagnostic::Spot;
+use super::{Machine, EvalResult};
+use crate::diagnostic::SourcePos;
 use crate::iter::Iter;
 use crate::value::{Closure, Value};
 
@@ -18,8 +18,8 @@ const PARTS_A_STEP: usize = 16;
 impl Machine<'_> {
     /// Returns the newly created iterator or closure `made`, or fails if it is nested too deeply.
     #[inline(never)]
-    pub(super) fn bounded(&mut self, made: Value, at: Spot) -> Out {
-        let mut count = Count(0);
+    pub(super) fn bounded(&mut self, made: Value, at: SourcePos) -> EvalResult {
+        let mut count = DepthChecker(0);
         if !count.value(&made, LEVELS) {
             return self.full(at, format!("more than {LEVELS} iterators or closures are nested"));
         }
@@ -29,9 +29,9 @@ impl Machine<'_> {
 
 /// A nesting depth checker that counts the values it visits. Each method returns whether its argument is at
 /// most `levels` deep.
-struct Count(usize);
+struct DepthChecker(usize);
 
-impl Count {
+impl DepthChecker {
     fn value(&mut self, value: &Value, levels: usize) -> bool {
         self.0 += 1;
         match value {

@@ -3,10 +3,10 @@
 use std::borrow::Cow;
 use std::cmp::Ordering;
 
-use super::{Machine, Out};
+use super::{Machine, EvalResult};
 use crate::builtin::REVERSE;
-use crate::diagnostic::Spot;
-use crate::ir::{Relation, Site, TyId};
+use crate::diagnostic::SourcePos;
+use crate::ir::{Relation, CallSite, TyId};
 use crate::iter::payload;
 use crate::types::Ty;
 use crate::value::Value;
@@ -16,9 +16,9 @@ const BYTES_A_STEP: usize = 256;
 
 /// Selects how values are compared. Holds their type if it has custom ordering or equality, and `None` for
 /// the derived comparison.
-pub(crate) struct By(Option<Ty>);
+pub(crate) struct ComparisonType(Option<Ty>);
 
-impl By {
+impl ComparisonType {
     pub(crate) const DERIVED: Self = Self(None);
 
     pub(crate) fn is_derived(&self) -> bool {
@@ -82,7 +82,7 @@ impl Machine<'_> {
     }
 
     /// Deducts the deferred cost of long string comparisons from the step budget.
-    pub(super) fn pay_owed(&mut self, at: Spot) -> Out<()> {
+    pub(super) fn pay_owed(&mut self, at: SourcePos) -> EvalResult<()> {
         match self.owed.take() {
             0 => Ok(()),
             owed => self.pay(owed, at),
@@ -90,58 +90,58 @@ impl Machine<'_> {
     }
 
     /// Evaluates a comparison operator such as `<`.
-    pub(super) fn compare(&mut self, relation: Relation, ty: TyId, a: &Value, b: &Value) -> Out<bool> {
+    pub(super) fn compare(&mut self, relation: Relation, ty: TyId, a: &Value, b: &Value) -> EvalResult<bool> {
         if let (Value::Int(a), Value::Int(b)) = (a, b) {
             return Ok(relation.holds(Some(a.cmp(b))));
         }
         if !matches!(a, Value::Int(_)) {
             let weight =
                 |value: &Value| if let Value::Ref(place) = value { self.items(*place).len() } else { 1 };
-            self.pay(weight(a).min(weight(b)), Spot::default())?;
+            self.pay(weight(a).min(weight(b)), SourcePos::default())?;
         }
         let by = match relation {
-            Relation::Equal | Relation::Unequal if self.program.world.equated.is_empty() => By::DERIVED,
+            Relation::Equal | Relation::Unequal if self.program.world.equated.is_empty() => ComparisonType::DERIVED,
             _ => self.by(&self.program.types[ty as usize]),
         };
         let holds = self.is(a, relation, b, &by)?;
-        self.pay_owed(Spot::default()).map(|()| holds)
+        self.pay_owed(SourcePos::default()).map(|()| holds)
     }
 
     /// Determines whether values of type `ty` use the derived comparison or a custom one.
-    pub(crate) fn by(&self, ty: &Ty) -> By {
+    pub(crate) fn by(&self, ty: &Ty) -> ComparisonType {
         let ty = self.resolved(ty);
-        By(self.program.world.has_own_order(&ty).then(|| ty.into_owned()))
+        ComparisonType(self.program.world.has_own_order(&ty).then(|| ty.into_owned()))
     }
 
     /// Returns the comparison (derived or custom) that the standard library call at `site` must use.
-    pub(crate) fn by_site(&self, site: &Site) -> By {
-        site.key.map_or(By::DERIVED, |key| self.by(&self.program.types[key as usize]))
+    pub(crate) fn by_site(&self, site: &CallSite) -> ComparisonType {
+        site.key.map_or(ComparisonType::DERIVED, |key| self.by(&self.program.types[key as usize]))
     }
 
     /// Compares two interpreted values like `Ord::cmp`.
-    pub(crate) fn total_order(&mut self, a: &Value, b: &Value, by: &By) -> Out<Ordering> {
+    pub(crate) fn total_order(&mut self, a: &Value, b: &Value, by: &ComparisonType) -> EvalResult<Ordering> {
         let Some(ty) = &by.0 else { return Ok(self.order(a, b)) };
         Ok(self.typed(a, b, ty, "cmp")?.unwrap_or(Ordering::Greater))
     }
 
     /// Compares two interpreted values like `PartialOrd::partial_cmp`.
-    pub(crate) fn partial_order(&mut self, a: &Value, b: &Value, by: &By) -> Out<Option<Ordering>> {
+    pub(crate) fn partial_order(&mut self, a: &Value, b: &Value, by: &ComparisonType) -> EvalResult<Option<Ordering>> {
         let Some(ty) = &by.0 else { return Ok(self.derived(a, b)) };
         self.typed(a, b, ty, "partial_cmp")
     }
 
-    pub(crate) fn has_own_equality(&self, by: &By) -> bool {
+    pub(crate) fn has_own_equality(&self, by: &ComparisonType) -> bool {
         by.0.as_ref().is_some_and(|ty| self.program.world.has_own_equality(ty))
     }
 
     /// Compares two interpreted values like `PartialEq::eq`.
-    pub(crate) fn equal(&mut self, a: &Value, b: &Value, by: &By) -> Out<bool> {
+    pub(crate) fn equal(&mut self, a: &Value, b: &Value, by: &ComparisonType) -> EvalResult<bool> {
         let Some(ty) = &by.0 else { return Ok(self.order(a, b).is_eq()) };
         Ok(self.typed(a, b, ty, "eq")? == Some(Ordering::Equal))
     }
 
     /// Returns whether `relation` holds between `a` and `b`, using `PartialEq` or `PartialOrd`.
-    pub(crate) fn is(&mut self, a: &Value, relation: Relation, b: &Value, by: &By) -> Out<bool> {
+    pub(crate) fn is(&mut self, a: &Value, relation: Relation, b: &Value, by: &ComparisonType) -> EvalResult<bool> {
         if matches!(relation, Relation::Equal | Relation::Unequal) {
             return Ok(self.equal(a, b, by)? == (relation == Relation::Equal));
         }
@@ -151,14 +151,14 @@ impl Machine<'_> {
     /// Compares two values of type `ty` recursively, calling the user-defined `method` on any component whose
     /// type implements it.
     #[inline(never)]
-    fn typed(&mut self, a: &Value, b: &Value, ty: &Ty, method: &str) -> Out<Option<Ordering>> {
+    fn typed(&mut self, a: &Value, b: &Value, ty: &Ty, method: &str) -> EvalResult<Option<Ordering>> {
         let (world, ty) = (&self.program.world, ty.pointee());
         let is_equality = method == "eq";
         let is_own = if is_equality { world.has_own_equality(ty) } else { world.has_own_order(ty) };
         if !is_own {
             return Ok(self.derived(a, b));
         }
-        self.pay(1, Spot::default())?;
+        self.pay(1, SourcePos::default())?;
         let (own, args) = match ty {
             Ty::Named(name, args) => (world.types.get(name), args.as_slice()),
             _ => (None, &[][..]),
@@ -202,7 +202,7 @@ impl Machine<'_> {
     }
 
     /// Returns a copy of the referent if `value` is a reference, and otherwise `value` itself.
-    pub(super) fn unlent<'v>(&mut self, value: &'v Value) -> Out<Cow<'v, Value>> {
+    pub(super) fn unlent<'v>(&mut self, value: &'v Value) -> EvalResult<Cow<'v, Value>> {
         match value {
             Value::Ref(place) => self.copy(self.to_list(*place)).map(Cow::Owned),
             value => Ok(Cow::Borrowed(value)),

@@ -1,7 +1,7 @@
 //! Matches patterns and binds their variables at run time.
 
-use super::{Machine, Out};
-use crate::diagnostic::Spot;
+use super::{Machine, EvalResult};
+use crate::diagnostic::SourcePos;
 use crate::ir::{Binding, Ir, Pat};
 use crate::value::{Place, Value};
 
@@ -37,7 +37,7 @@ impl Choices {
 
 impl Machine<'_> {
     /// Returns whether `pat` matches the value at `place`, without binding any variables.
-    pub(super) fn fits(&mut self, pat: &Pat, place: Place) -> Out<bool> {
+    pub(super) fn fits(&mut self, pat: &Pat, place: Place) -> EvalResult<bool> {
         Ok(match pat {
             Pat::Any | Pat::Bind(_, _, None) => true,
             Pat::Bind(_, _, Some(inner)) => self.fits(inner, place)?,
@@ -82,7 +82,7 @@ impl Machine<'_> {
         })
     }
 
-    pub(super) fn fit_parts(&mut self, parts: &[(u16, Pat)], place: Place) -> Out<bool> {
+    pub(super) fn fit_parts(&mut self, parts: &[(u16, Pat)], place: Place) -> EvalResult<bool> {
         for (part, pat) in parts {
             let place = self.part(place, usize::from(*part))?;
             if !self.fits(pat, place)? {
@@ -93,13 +93,13 @@ impl Machine<'_> {
     }
 
     /// Binds the variables of `pat`, which must match the value at `place`.
-    pub(crate) fn bind(&mut self, pat: &Pat, place: Place) -> Out<()> {
+    pub(crate) fn bind(&mut self, pat: &Pat, place: Place) -> EvalResult<()> {
         self.bind_chosen(&mut None, pat, place)
     }
 
     /// Binds each matching combination of or-pattern alternatives in turn until `guard` is true. Returns
     /// whether the guard accepted one.
-    pub(super) fn bind_guarded(&mut self, pat: &Pat, place: Place, guard: &Ir) -> Out<bool> {
+    pub(super) fn bind_guarded(&mut self, pat: &Pat, place: Place, guard: &Ir) -> EvalResult<bool> {
         let mut choices = Some(Choices::default());
         loop {
             let kept = arm_moves(pat).then(|| self.look(place).clone());
@@ -113,13 +113,13 @@ impl Machine<'_> {
             if !choices.as_mut().is_some_and(Choices::advance) {
                 return Ok(false);
             }
-            self.pay(self.look(place).weight(), Spot::default())?;
+            self.pay(self.look(place).weight(), SourcePos::default())?;
         }
     }
 
     /// Binds the variables of `pat`, using `choices` to select or-pattern alternatives. If `choices` is
     /// `None`, each or-pattern uses its first matching alternative.
-    fn bind_chosen(&mut self, choices: &mut Option<Choices>, pat: &Pat, place: Place) -> Out<()> {
+    fn bind_chosen(&mut self, choices: &mut Option<Choices>, pat: &Pat, place: Place) -> EvalResult<()> {
         match pat {
             Pat::Any | Pat::Value(_) | Pat::Range(..) => Ok(()),
             Pat::Bind(slot, binding, inner) => {

@@ -1,8 +1,8 @@
 //! Resolves place expressions to stack locations, follows references, and reads and mutates the values there.
 
-use super::{Machine, Out, PARTS};
-use crate::diagnostic::Spot;
-use crate::ir::{At, Taking};
+use super::{Machine, EvalResult, PARTS};
+use crate::diagnostic::SourcePos;
+use crate::ir::{PlaceExpr, CaptureMode};
 use crate::value::{Place, Value};
 
 /// A recorded read: the index of the field, and the index of its subfield if only that was read.
@@ -10,7 +10,7 @@ pub(crate) type FieldRead = (u16, Option<u16>);
 
 impl Machine<'_> {
     /// Converts `value` to a list length, or fails if it exceeds the maximum.
-    pub(crate) fn count(&self, value: &Value, at: Spot) -> Out<usize> {
+    pub(crate) fn count(&self, value: &Value, at: SourcePos) -> EvalResult<usize> {
         match value.number().and_then(|count| usize::try_from(count).ok()) {
             Some(count) if count <= PARTS => Ok(count),
             _ => self.full(at, format!("a list can have at most {PARTS} items here, not {value}")),
@@ -19,11 +19,11 @@ impl Machine<'_> {
 
     /// Returns the value of a simple variable or field without computing its location. Returns `None` if the
     /// expression needs the slower `find`.
-    pub(super) fn peek(&self, at: &At) -> Option<&Value> {
+    pub(super) fn peek(&self, at: &PlaceExpr) -> Option<&Value> {
         match at {
-            At::Slot(slot) => self.stack.get(self.frame + usize::from(*slot)),
-            At::Part(of, part) => self.peek(of)?.parts().get(usize::from(*part)),
-            At::Deref(of) => match self.peek(of)? {
+            PlaceExpr::Slot(slot) => self.stack.get(self.frame + usize::from(*slot)),
+            PlaceExpr::Part(of, part) => self.peek(of)?.parts().get(usize::from(*part)),
+            PlaceExpr::Deref(of) => match self.peek(of)? {
                 // Recording a field read needs its full path, which only `find` computes.
                 Value::Ref(to) if !to.is_stretch && self.field_reads.is_none() => Some(self.look(*to)),
                 _ => None,
@@ -33,10 +33,10 @@ impl Machine<'_> {
     }
 
     /// Evaluates a place expression to its current location on the stack.
-    pub(crate) fn find(&mut self, at: &At) -> Out<Place> {
+    pub(crate) fn find(&mut self, at: &PlaceExpr) -> EvalResult<Place> {
         match at {
-            At::Slot(slot) => Ok(Place::slot(self.frame + usize::from(*slot))),
-            At::Static(slot) => {
+            PlaceExpr::Slot(slot) => Ok(Place::slot(self.frame + usize::from(*slot))),
+            PlaceExpr::Static(slot) => {
                 let root = usize::from(*slot);
                 if let Some(nth) = self.used_up.iter().position(|used| used == slot) {
                     self.used_up.swap_remove(nth);
@@ -44,28 +44,28 @@ impl Machine<'_> {
                 }
                 Ok(Place::slot(root))
             }
-            At::Promoted(slot, value) => {
+            PlaceExpr::Promoted(slot, value) => {
                 self.stack[usize::from(*slot)] = self.run(value)?;
                 Ok(Place::slot(usize::from(*slot)))
             }
-            At::Part(of, part) => {
+            PlaceExpr::Part(of, part) => {
                 let of = self.find(of)?;
                 self.part(of, usize::from(*part))
             }
-            At::Deref(of) => {
+            PlaceExpr::Deref(of) => {
                 if let Some(Value::Ref(to)) = self.peek(of) {
                     return Ok(*to);
                 }
                 let of = self.find(of)?;
                 Ok(self.follow_once(of))
             }
-            At::Temp(slot, value) => {
+            PlaceExpr::Temp(slot, value) => {
                 let value = self.run(value)?;
                 let place = Place::slot(self.frame + usize::from(*slot));
                 *self.look_mut(place) = value;
                 Ok(place)
             }
-            At::Index(of, index, spot) => {
+            PlaceExpr::Index(of, index, spot) => {
                 let of = self.find(of)?;
                 let index = self.run(index)?;
                 let length = self.items(of).len();
@@ -77,7 +77,7 @@ impl Machine<'_> {
                     ),
                 }
             }
-            At::Stretch(of, range, spot) => {
+            PlaceExpr::Stretch(of, range, spot) => {
                 let of = self.find(of)?;
                 let range = self.run(range)?;
                 self.stretch(of, &range, *spot)
@@ -85,14 +85,14 @@ impl Machine<'_> {
         }
     }
 
-    pub(crate) fn part(&self, of: Place, part: usize) -> Out<Place> {
+    pub(crate) fn part(&self, of: Place, part: usize) -> EvalResult<Place> {
         match of.part(part) {
             Some(place) => Ok(place),
-            None => self.fail(Spot::default(), "a value is nested more deeply than is allowed here"),
+            None => self.fail(SourcePos::default(), "a value is nested more deeply than is allowed here"),
         }
     }
 
-    pub(crate) fn stretch(&self, of: Place, range: &Value, spot: Spot) -> Out<Place> {
+    pub(crate) fn stretch(&self, of: Place, range: &Value, spot: SourcePos) -> EvalResult<Place> {
         let length = self.items(of).len();
         let bound = |place: usize, other: usize| match range.parts().get(place) {
             Some(Value::Int(value)) => *value,
@@ -177,25 +177,25 @@ impl Machine<'_> {
     }
 
     /// Copies the value at `place` and deducts the cost from the step budget.
-    pub(crate) fn copy(&mut self, place: Place) -> Out {
+    pub(crate) fn copy(&mut self, place: Place) -> EvalResult {
         if place.is_stretch {
             let items = self.items(place).to_vec();
-            self.pay(items.len(), Spot::default())?;
+            self.pay(items.len(), SourcePos::default())?;
             return Ok(Value::List(items));
         }
         let value = self.look(place).clone();
         if matches!(value, Value::Gone) {
-            return self.fail(Spot::default(), "use of moved value");
+            return self.fail(SourcePos::default(), "use of moved value");
         }
         if !matches!(value, Value::Int(_) | Value::Bool(_) | Value::Ref(_)) {
-            self.pay(value.weight(), Spot::default())?;
+            self.pay(value.weight(), SourcePos::default())?;
         }
         Ok(value)
     }
 
     /// Captures individual fields for a closure. Returns a struct or tuple that contains only the given
     /// `fields` of the value at `at`.
-    pub(super) fn take_fields(&mut self, at: &At, fields: &[(Vec<u16>, Taking)]) -> Out {
+    pub(super) fn take_fields(&mut self, at: &PlaceExpr, fields: &[(Vec<u16>, CaptureMode)]) -> EvalResult {
         let (whole, mut taken, mut copied) = (self.find(at)?, Value::Gone, 0);
         for (way, how) in fields {
             let (mut from, mut into) = (whole, &mut taken);
@@ -205,14 +205,14 @@ impl Machine<'_> {
                 }
                 (from, into) = (self.part(from, part)?, &mut into.parts_mut().expect("it is a list")[part]);
             }
-            if *how == Taking::Move {
+            if *how == CaptureMode::Move {
                 *into = std::mem::take(self.look_mut(from));
             } else {
                 *into = self.look(from).clone();
                 copied += into.weight();
             }
         }
-        self.pay(1 + copied / 16, Spot::default()).map(|()| taken)
+        self.pay(1 + copied / 16, SourcePos::default()).map(|()| taken)
     }
 
     /// Follows all references and returns the final value. `value` must not refer to a subslice.

@@ -2,10 +2,10 @@
 //! creates.
 
 use super::writer::Writer;
-use super::{Machine, Out};
+use super::{Machine, EvalResult};
 use crate::declarations::DEBUG;
-use crate::diagnostic::Spot;
-use crate::ir::{Count, Piece, Site, Style};
+use crate::diagnostic::SourcePos;
+use crate::ir::{Count, Piece, CallSite, Style};
 use crate::types::Ty;
 use crate::value::Value;
 
@@ -24,32 +24,32 @@ const BYTES_A_STEP: usize = 16;
 
 /// Makes the interpreted program panic with a formatted message. As for all formatting functions, `args`
 /// holds the index of the format string and a list of its arguments.
-pub(crate) fn stop(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> Out {
+pub(crate) fn stop(m: &mut Machine<'_>, args: Vec<Value>, site: &CallSite) -> EvalResult {
     let told = shortened(m.filled(args, site, Writer::of_message())?);
     m.fail(site.at, told)
 }
 
 /// Formats a message and appends it to the call's printed output.
-pub(crate) fn print(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> Out {
+pub(crate) fn print(m: &mut Machine<'_>, args: Vec<Value>, site: &CallSite) -> EvalResult {
     m.print(site, |m| m.filled(args, site, Writer::of_message()).map(shortened))?;
     Ok(Value::unit())
 }
 
 /// Implements `format!`.
-pub(crate) fn format(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> Out {
+pub(crate) fn format(m: &mut Machine<'_>, args: Vec<Value>, site: &CallSite) -> EvalResult {
     let text = m.filled(args, site, Writer::of_value())?;
     m.string(&text)
 }
 
 /// Implements `ToString::to_string`.
-pub(crate) fn to_string(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> Out {
+pub(crate) fn to_string(m: &mut Machine<'_>, args: Vec<Value>, site: &CallSite) -> EvalResult {
     let (mut writer, ty) = (Writer::of_value(), m.resolved(&m.program.types[site.on as usize]));
     args.into_iter().try_for_each(|value| m.display(&value, &ty, &mut writer))?;
     m.string(&writer.text)
 }
 
 /// Implements `dbg!`: prints a label followed by a value, and returns the value.
-pub(crate) fn dbg(m: &mut Machine<'_>, args: Vec<Value>, site: &Site) -> Out {
+pub(crate) fn dbg(m: &mut Machine<'_>, args: Vec<Value>, site: &CallSite) -> EvalResult {
     let Ok([label, value]) = <[Value; 2]>::try_from(args) else { unreachable!("`dbg!` passes both") };
     m.print(site, |m| {
         let told = m.debug(label.to_string(), &value, &m.program.types[site.on as usize])?;
@@ -93,28 +93,28 @@ impl Writer {
 
 impl Machine<'_> {
     /// Creates a string value, checking its length and deducting its cost from the step budget.
-    pub(crate) fn string(&mut self, text: &str) -> Out {
+    pub(crate) fn string(&mut self, text: &str) -> EvalResult {
         self.check_length(text.len())?;
         self.pay_bytes(text.len())?;
         Ok(Value::Str(text.into()))
     }
 
     /// Fails if `bytes` exceeds the maximum length of a `String`.
-    pub(crate) fn check_length(&self, bytes: usize) -> Out<()> {
+    pub(crate) fn check_length(&self, bytes: usize) -> EvalResult<()> {
         if bytes > MAX_STRING {
             return self
-                .full(Spot::default(), format!("a `String` can have at most {MAX_STRING} bytes here"));
+                .full(SourcePos::default(), format!("a `String` can have at most {MAX_STRING} bytes here"));
         }
         Ok(())
     }
 
     /// Deducts the cost of writing or searching `bytes` bytes from the step budget.
-    pub(crate) fn pay_bytes(&mut self, bytes: usize) -> Out<()> {
-        self.pay(bytes / BYTES_A_STEP, Spot::default())
+    pub(crate) fn pay_bytes(&mut self, bytes: usize) -> EvalResult<()> {
+        self.pay(bytes / BYTES_A_STEP, SourcePos::default())
     }
 
     /// Returns `text` followed by `value` formatted with `{:?}`, for use in a message.
-    pub(crate) fn debug(&mut self, text: String, value: &Value, ty: &Ty) -> Out<String> {
+    pub(crate) fn debug(&mut self, text: String, value: &Value, ty: &Ty) -> EvalResult<String> {
         let mut writer = Writer { text, style: Style::debug(), ..Writer::of_message() };
         self.display(value, &self.resolved(ty), &mut writer)?;
         Ok(writer.text)
@@ -122,7 +122,7 @@ impl Machine<'_> {
 
     /// Appends the result of `text` to the call's printed output. Once the output is full, `text` is no
     /// longer evaluated.
-    fn print(&mut self, site: &Site, text: impl FnOnce(&mut Self) -> Out<String>) -> Out<()> {
+    fn print(&mut self, site: &CallSite, text: impl FnOnce(&mut Self) -> EvalResult<String>) -> EvalResult<()> {
         if self.printed.len() <= PRINTED_BYTES {
             let text = text(self)?;
             self.printed += &text;
@@ -134,7 +134,7 @@ impl Machine<'_> {
     }
 
     /// Renders a format string with its arguments.
-    fn filled(&mut self, args: Vec<Value>, site: &Site, mut writer: Writer) -> Out<String> {
+    fn filled(&mut self, args: Vec<Value>, site: &CallSite, mut writer: Writer) -> EvalResult<String> {
         let (program, types) = (self.program, self.resolved(&self.program.types[site.on as usize]));
         let (Ok([Value::Int(template), Value::List(values)]), Ty::Tuple(types)) =
             (<[Value; 2]>::try_from(args), &*types)
@@ -165,7 +165,7 @@ impl Machine<'_> {
         Ok(writer.text)
     }
 
-    fn style_count(&self, count: Count, values: &[Value], at: Spot) -> Out<usize> {
+    fn style_count(&self, count: Count, values: &[Value], at: SourcePos) -> EvalResult<usize> {
         let value = match count {
             Count::Is(count) => return Ok(count.into()),
             Count::Argument(place) => self.referent(&values[place]),
@@ -178,7 +178,7 @@ impl Machine<'_> {
 
     /// Formats a value with the writer's options, calling a user-defined `Display` or `Debug` implementation
     /// where there is one.
-    fn display(&mut self, value: &Value, ty: &Ty, into: &mut Writer) -> Out<()> {
+    fn display(&mut self, value: &Value, ty: &Ty, into: &mut Writer) -> EvalResult<()> {
         if !into.style.is_debug && self.program.world.written(ty, "fmt").is_some() {
             return self.call_fmt("fmt", value, ty, into);
         }
@@ -194,7 +194,7 @@ impl Machine<'_> {
         Ok(())
     }
 
-    fn call_fmt(&mut self, method: &str, value: &Value, ty: &Ty, into: &mut Writer) -> Out<()> {
+    fn call_fmt(&mut self, method: &str, value: &Value, ty: &Ty, into: &mut Writer) -> EvalResult<()> {
         let written = self.program.world.written(ty, method).filter(|_| !into.is_full());
         let (Some(written), Ty::Named(_, args)) = (written, ty.pointee()) else { return Ok(()) };
         // `write!` ignores the width of the formatter that it writes to.

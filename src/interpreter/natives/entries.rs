@@ -3,7 +3,7 @@
 
 use super::maps::{insert_at, pay_search};
 use super::{args, closure, index, place};
-use crate::machine::{Machine, Native, Out};
+use crate::machine::{Machine, Native, EvalResult};
 use crate::types::Ty;
 use crate::value::{Place, Value};
 
@@ -25,20 +25,20 @@ fn located(m: &Machine<'_>, entry: &Value) -> (Place, usize) {
 }
 
 /// Returns the location of the key (`column` 0) or value (`column` 1) of an `OccupiedEntry`.
-fn cell(m: &Machine<'_>, entry: &Value, column: usize) -> Out<Place> {
+fn cell(m: &Machine<'_>, entry: &Value, column: usize) -> EvalResult<Place> {
     let (map, at) = located(m, entry);
     m.part(m.part(map, at)?, column)
 }
 
 /// Inserts `value` into a `VacantEntry` and returns a reference to it.
-fn fill(m: &mut Machine<'_>, mut entry: Value, value: Value) -> Out {
+fn fill(m: &mut Machine<'_>, mut entry: Value, value: Value) -> EvalResult {
     let (map, at) = located(m, &entry);
     let key = entry.parts_mut().map(|parts| std::mem::take(&mut parts[1])).unwrap_or_default();
     insert_at(m, map, at, Value::List(vec![key, value]))?;
     cell(m, &entry, 1).map(Value::Ref)
 }
 
-fn or(m: &mut Machine<'_>, entry: Value, value: impl FnOnce(&mut Machine<'_>) -> Out) -> Out {
+fn or(m: &mut Machine<'_>, entry: Value, value: impl FnOnce(&mut Machine<'_>) -> EvalResult) -> EvalResult {
     let Value::Variant(tag, parts) = entry else { unreachable!("an entry is checked before") };
     let [entry] = args(parts);
     pay_search(m, located(m, &entry).0)?;

@@ -2,16 +2,16 @@
 //! the same order.
 
 use super::{args, lists, place, some};
-use crate::diagnostic::Spot;
-use crate::ir::{Relation, Site};
+use crate::diagnostic::SourcePos;
+use crate::ir::{Relation, CallSite};
 use crate::iter::{self, Iter, is_true};
-use crate::machine::{By, Machine, Native, Out};
+use crate::machine::{ComparisonType, Machine, Native, EvalResult};
 use crate::value::{Place, Value};
 
 struct Heap<'m, 'p> {
     m: &'m mut Machine<'p>,
     list: Place,
-    by: &'m By,
+    by: &'m ComparisonType,
 }
 
 impl Heap<'_, '_> {
@@ -19,8 +19,8 @@ impl Heap<'_, '_> {
         self.m.items(self.list).len()
     }
 
-    fn is(&mut self, one: usize, relation: Relation, other: usize) -> Out<bool> {
-        self.m.pay(1, Spot::default())?;
+    fn is(&mut self, one: usize, relation: Relation, other: usize) -> EvalResult<bool> {
+        self.m.pay(1, SourcePos::default())?;
         let (one, other) = (self.m.part(self.list, one)?, self.m.part(self.list, other)?);
         self.m.is(&Value::Ref(one), relation, &Value::Ref(other), self.by)
     }
@@ -29,7 +29,7 @@ impl Heap<'_, '_> {
         self.m.items_mut(self.list).swap(one, other);
     }
 
-    fn sift_up(&mut self, mut at: usize) -> Out<()> {
+    fn sift_up(&mut self, mut at: usize) -> EvalResult<()> {
         while at > 0 && !self.is(at, Relation::AtMost, (at - 1) / 2)? {
             self.swap(at, (at - 1) / 2);
             at = (at - 1) / 2;
@@ -38,13 +38,13 @@ impl Heap<'_, '_> {
     }
 
     /// Returns the index of the greater child of heap node `of`, considering only indices below `end`.
-    fn child(&mut self, of: usize, end: usize) -> Out<Option<usize>> {
+    fn child(&mut self, of: usize, end: usize) -> EvalResult<Option<usize>> {
         let left = 2 * of + 1;
         let is_right = left + 1 < end && self.is(left, Relation::AtMost, left + 1)?;
         Ok((left < end).then_some(left + usize::from(is_right)))
     }
 
-    fn sift_down(&mut self, mut at: usize, end: usize) -> Out<()> {
+    fn sift_down(&mut self, mut at: usize, end: usize) -> EvalResult<()> {
         while let Some(child) = self.child(at, end)?
             && !self.is(at, Relation::AtLeast, child)?
         {
@@ -54,7 +54,7 @@ impl Heap<'_, '_> {
         Ok(())
     }
 
-    fn pop(&mut self) -> Out<Option<Value>> {
+    fn pop(&mut self) -> EvalResult<Option<Value>> {
         if self.len() == 0 {
             return Ok(None);
         }
@@ -68,7 +68,7 @@ impl Heap<'_, '_> {
     }
 
     /// Restores the heap property, given that it already holds for the items before `start`.
-    fn rebuild_from(&mut self, start: usize) -> Out<()> {
+    fn rebuild_from(&mut self, start: usize) -> EvalResult<()> {
         let (length, tail) = (self.len(), self.len() - start);
         let levels = if length <= 2048 { start.checked_ilog2().unwrap_or(0) as usize } else { 11 };
         if start < tail || 2 * length < tail * levels {
@@ -78,7 +78,7 @@ impl Heap<'_, '_> {
         }
     }
 
-    fn sort(&mut self) -> Out<()> {
+    fn sort(&mut self) -> EvalResult<()> {
         (1..self.len()).rev().try_for_each(|end| {
             self.swap(0, end);
             self.sift_down(0, end)
@@ -87,7 +87,7 @@ impl Heap<'_, '_> {
 }
 
 /// Applies `work` to an owned heap by putting it on the stack temporarily, and returns the resulting list.
-fn owned(m: &mut Machine<'_>, list: Value, by: &By, work: fn(&mut Heap<'_, '_>) -> Out<()>) -> Out {
+fn owned(m: &mut Machine<'_>, list: Value, by: &ComparisonType, work: fn(&mut Heap<'_, '_>) -> EvalResult<()>) -> EvalResult {
     let top = m.stack.len();
     m.stack.push(list);
     let done = work(&mut Heap { m, list: Place::slot(top), by });
@@ -97,13 +97,13 @@ fn owned(m: &mut Machine<'_>, list: Value, by: &By, work: fn(&mut Heap<'_, '_>) 
 }
 
 /// Collects an iterator into a `BinaryHeap`.
-pub(super) fn heap_of(m: &mut Machine<'_>, items: Iter, by: &By) -> Out {
+pub(super) fn heap_of(m: &mut Machine<'_>, items: Iter, by: &ComparisonType) -> EvalResult {
     let list = Value::List(items.rest(m)?);
     owned(m, list, by, |heap| heap.rebuild_from(0))
 }
 
 /// Adds items to a heap with the `Vec` method called `name`, then restores the heap property.
-fn grow(m: &mut Machine<'_>, a: Vec<Value>, site: &Site, name: &str) -> Out {
+fn grow(m: &mut Machine<'_>, a: Vec<Value>, site: &CallSite, name: &str) -> EvalResult {
     let (list, by) = (place(m, &a[0]), &m.by_site(site));
     let start = m.items(list).len();
     lists::find(name).expect("a vector has it")(m, a, site)?;

@@ -6,14 +6,14 @@ use std::time::Duration;
 use super::maps::sorted_of;
 use super::{amount, args, bool, closure, int, place, some};
 use crate::builtin::{DURATION, HEAP, STRING};
-use crate::diagnostic::{Diagnostic, Spot};
-use crate::ir::{Math, Relation, Site};
-use crate::iter::{self, Iter, Way, is_true, payload, with_ref};
-use crate::machine::{By, Machine, Native, Out, calculate, calculate_float};
+use crate::diagnostic::{Diagnostic, SourcePos};
+use crate::ir::{Math, Relation, CallSite};
+use crate::iter::{self, Iter, IterConversion, is_true, payload, with_ref};
+use crate::machine::{ComparisonType, Machine, Native, EvalResult, calculate, calculate_float};
 use crate::types::{Int, Ty};
 use crate::value::{Closure, Value};
 
-fn give(iter: Iter) -> Out {
+fn give(iter: Iter) -> EvalResult {
     Ok(Value::Iter(Box::new(iter)))
 }
 
@@ -28,8 +28,8 @@ fn items(value: Value) -> Box<Iter> {
 fn with<T>(
     m: &mut Machine<'_>,
     of: &Value,
-    use_it: impl FnOnce(&mut Machine<'_>, &mut Iter) -> Out<T>,
-) -> Out<T> {
+    use_it: impl FnOnce(&mut Machine<'_>, &mut Iter) -> EvalResult<T>,
+) -> EvalResult<T> {
     let place = place(m, of);
     let mut iter = items(std::mem::take(m.look_mut(place)));
     let done = use_it(m, &mut iter);
@@ -38,7 +38,7 @@ fn with<T>(
 }
 
 /// Builds an iterator adapter by applying `wrap` to the two arguments, an iterator and a closure.
-fn around(a: Vec<Value>, wrap: fn(Box<Iter>, Box<Closure>) -> Iter) -> Out {
+fn around(a: Vec<Value>, wrap: fn(Box<Iter>, Box<Closure>) -> Iter) -> EvalResult {
     let [of, f] = args(a);
     give(wrap(items(of), closure(f)))
 }
@@ -56,13 +56,13 @@ fn adapter(name: &str) -> Option<Native> {
         "flat_map" => |m, a, _| {
             let [of, f] = args(a);
             let f = closure(f);
-            let way = Way::of(&m.program.lambdas[f.id as usize].gives, m);
+            let way = IterConversion::of(&m.program.lambdas[f.id as usize].gives, m);
             give(Iter::Flat(Box::new(Iter::Map(items(of), f)), None, None, way))
         },
         "flatten" => |m, a, site| {
             let [of] = args(a);
             let way = match &m.program.types[site.on as usize] {
-                Ty::Named(_, items) => Way::of(&items[0], m),
+                Ty::Named(_, items) => IterConversion::of(&items[0], m),
                 other => unreachable!("an iterator is checked before, not {other:?}"),
             };
             give(Iter::Flat(items(of), None, None, way))
@@ -277,8 +277,8 @@ fn fold<T>(
     m: &mut Machine<'_>,
     mut items: Iter,
     first: T,
-    mut f: impl FnMut(&mut Machine<'_>, T, Value) -> Out<T>,
-) -> Out<T> {
+    mut f: impl FnMut(&mut Machine<'_>, T, Value) -> EvalResult<T>,
+) -> EvalResult<T> {
     let mut so_far = first;
     while let Some(item) = items.next(m)? {
         so_far = f(m, so_far, item)?;
@@ -290,8 +290,8 @@ fn fold<T>(
 fn search(
     m: &mut Machine<'_>,
     a: Vec<Value>,
-    mut test: impl FnMut(&mut Machine<'_>, &mut Closure, Value) -> Out<bool>,
-) -> Out<Option<usize>> {
+    mut test: impl FnMut(&mut Machine<'_>, &mut Closure, Value) -> EvalResult<bool>,
+) -> EvalResult<Option<usize>> {
     let [of, f] = args(a);
     let mut f = closure(f);
     with(m, &of, |m, iter| {
@@ -308,7 +308,7 @@ fn search(
 
 /// Implements `min`, `max`, `min_by` and `max_by`. Given how the best item so far compares with the next,
 /// `takes` returns whether the next replaces it.
-fn best(m: &mut Machine<'_>, a: Vec<Value>, site: &Site, takes: fn(Ordering) -> bool) -> Out {
+fn best(m: &mut Machine<'_>, a: Vec<Value>, site: &CallSite, takes: fn(Ordering) -> bool) -> EvalResult {
     let mut a = a.into_iter();
     let (of, mut f, by) = (items(a.next().unwrap_or_default()), a.next().map(closure), m.by_site(site));
     let mut order = |m: &mut Machine<'_>, a: &Value, b: &Value| match &mut f {
@@ -323,7 +323,7 @@ fn best(m: &mut Machine<'_>, a: Vec<Value>, site: &Site, takes: fn(Ordering) -> 
     })?)
 }
 
-fn best_by_key(m: &mut Machine<'_>, a: Vec<Value>, site: &Site, takes: fn(Ordering) -> bool) -> Out {
+fn best_by_key(m: &mut Machine<'_>, a: Vec<Value>, site: &CallSite, takes: fn(Ordering) -> bool) -> EvalResult {
     let [of, f] = args(a);
     let (mut f, by) = (closure(f), m.by_site(site));
     let best = fold(m, *items(of), None, |m, best, item| {
@@ -336,7 +336,7 @@ fn best_by_key(m: &mut Machine<'_>, a: Vec<Value>, site: &Site, takes: fn(Orderi
     some(best.map(|(best, _)| best))
 }
 
-fn total(m: &mut Machine<'_>, a: Vec<Value>, site: &Site, math: Math) -> Out {
+fn total(m: &mut Machine<'_>, a: Vec<Value>, site: &CallSite, math: Math) -> EvalResult {
     let [of] = args(a);
     if m.program.types[site.gives as usize].is_float() {
         let first = if math == Math::Mul { 1.0 } else { -0.0 };
@@ -369,13 +369,13 @@ fn total(m: &mut Machine<'_>, a: Vec<Value>, site: &Site, math: Math) -> Out {
 }
 
 /// Collects `items` into a value of type `ty`.
-pub(super) fn collect(m: &mut Machine<'_>, items: Iter, ty: &Ty) -> Out {
+pub(super) fn collect(m: &mut Machine<'_>, items: Iter, ty: &Ty) -> EvalResult {
     let Ty::Named(name, of) = ty else {
-        return m.fail(Spot::default(), format!("`collect` can't make a `{ty}` here"));
+        return m.fail(SourcePos::default(), format!("`collect` can't make a `{ty}` here"));
     };
     match &**name {
         "BTreeSet" | "BTreeMap" => sorted_of(m, items, of.len() == 2, &m.by(&of[0])),
-        "HashSet" | "HashMap" => sorted_of(m, items, of.len() == 2, &By::DERIVED),
+        "HashSet" | "HashMap" => sorted_of(m, items, of.len() == 2, &ComparisonType::DERIVED),
         HEAP => super::heaps::heap_of(m, items, &m.by(&of[0])),
         STRING => super::texts::joined(m, items, ""),
         "Option" | "Result" => {
@@ -394,7 +394,7 @@ pub(super) fn collect(m: &mut Machine<'_>, items: Iter, ty: &Ty) -> Out {
 }
 
 /// Collects two lists into the pair of collections that `partition` or `unzip` returns.
-fn both(m: &mut Machine<'_>, first: Vec<Value>, second: Vec<Value>, site: &Site) -> Out {
+fn both(m: &mut Machine<'_>, first: Vec<Value>, second: Vec<Value>, site: &CallSite) -> EvalResult {
     let program = m.program;
     let Ty::Tuple(parts) = &program.types[site.gives as usize] else { return Ok(Value::Gone) };
     let first = collect(m, Iter::Values(first.into_iter()), &parts[0])?;
@@ -419,7 +419,7 @@ fn comparison(name: &str) -> Option<Native> {
     })
 }
 
-fn ordered(m: &mut Machine<'_>, a: Vec<Value>, site: &Site) -> Out<Option<Ordering>> {
+fn ordered(m: &mut Machine<'_>, a: Vec<Value>, site: &CallSite) -> EvalResult<Option<Ordering>> {
     let [a, b] = args(a);
     let (mut a, mut b, by) = (items(a), iter::of(b, m), m.by_site(site));
     loop {
@@ -495,7 +495,7 @@ pub(super) fn free(of: &str, name: &str) -> Option<Native> {
 /// declared as `Each<T>` in `std.txt`.
 pub(crate) const CONVERSION: Native = |m, a, site| {
     let [of] = args(a);
-    give(Way::of(&m.program.types[site.on as usize], m).begin(of, m)?)
+    give(IterConversion::of(&m.program.types[site.on as usize], m).begin(of, m)?)
 };
 
 /// Updates a range's bounds to the remaining part of the iterator that was created from it.

@@ -1,10 +1,10 @@
 //! Methods of slices, arrays, `Vec` and `VecDeque`, all of which are represented as lists of values.
 
 use super::{args, bool, closure, index, int, part, place, some, sort};
-use crate::diagnostic::Spot;
-use crate::ir::{Relation, Site};
+use crate::diagnostic::SourcePos;
+use crate::ir::{Relation, CallSite};
 use crate::iter::{self, Iter, is_true, with_ref};
-use crate::machine::{Machine, Native, Out};
+use crate::machine::{Machine, Native, EvalResult};
 use crate::value::{Place, Value};
 
 pub(super) fn find(name: &str) -> Option<Native> {
@@ -34,7 +34,7 @@ fn read(name: &str) -> Option<Native> {
         },
         "contains" => |m, a, site| {
             let (list, by) = (place(m, &a[0]), m.by_site(site));
-            m.pay(m.items(list).len(), Spot::default())?;
+            m.pay(m.items(list).len(), SourcePos::default())?;
             if !m.has_own_equality(&by) {
                 return bool(m.items(list).iter().any(|item| m.order(item, &a[1]).is_eq()));
             }
@@ -135,7 +135,7 @@ fn read(name: &str) -> Option<Native> {
     })
 }
 
-fn split_off_one(m: &Machine<'_>, of: &Value, is_first: bool) -> Out {
+fn split_off_one(m: &Machine<'_>, of: &Value, is_first: bool) -> EvalResult {
     let list = place(m, of);
     let Some(last) = m.items(list).len().checked_sub(1) else { return some(None) };
     let (one, rest) = if is_first { (0, list.stretch(1, last + 1)) } else { (last, list.stretch(0, last)) };
@@ -167,7 +167,7 @@ fn change(name: &str) -> Option<Native> {
         },
         "pop_front" => |m, a, _| {
             let list = place(m, &a[0]);
-            m.pay(m.items(list).len() / 16, Spot::default())?;
+            m.pay(m.items(list).len() / 16, SourcePos::default())?;
             let list = m.list_mut(list);
             some((!list.is_empty()).then(|| list.remove(0)))
         },
@@ -184,7 +184,7 @@ fn change(name: &str) -> Option<Native> {
         "remove" => |m, a, site| {
             let (list, at) = (place(m, &a[0]), index(&a[1]));
             let length = m.items(list).len();
-            m.pay(length / 16, Spot::default())?;
+            m.pay(length / 16, SourcePos::default())?;
             let is_queue = site.name.starts_with("VecDeque");
             if at >= length {
                 return if is_queue {
@@ -272,7 +272,7 @@ fn change(name: &str) -> Option<Native> {
             let (list, by) = (place(m, &a[0]), m.by_site(site));
             let mut kept: Vec<Value> = Vec::new();
             for item in std::mem::take(m.list_mut(list)) {
-                m.pay(1, Spot::default())?;
+                m.pay(1, SourcePos::default())?;
                 if !kept.last().map_or(Ok(false), |last| m.equal(&item, last, &by))? {
                     kept.push(item);
                 }
@@ -300,7 +300,7 @@ fn change(name: &str) -> Option<Native> {
     })
 }
 
-fn insert(m: &mut Machine<'_>, list: Place, at: usize, item: Value, site: &Site) -> Out {
+fn insert(m: &mut Machine<'_>, list: Place, at: usize, item: Value, site: &CallSite) -> EvalResult {
     let length = m.items(list).len();
     m.pay(length / 16, site.at)?;
     m.count(&Value::Int(length as i128 + 1), site.at)?;
@@ -358,7 +358,7 @@ fn order(name: &str) -> Option<Native> {
         "fill" => |m, a, _| {
             let [list, value] = args(a);
             let list = place(m, &list);
-            m.pay(m.items(list).len().saturating_mul(value.weight()), Spot::default())?;
+            m.pay(m.items(list).len().saturating_mul(value.weight()), SourcePos::default())?;
             m.items_mut(list).fill(value);
             Ok(Value::unit())
         },
@@ -408,16 +408,16 @@ fn order(name: &str) -> Option<Native> {
         },
         "is_sorted" => |m, a, site| {
             let list = place(m, &a[0]);
-            m.pay(m.items(list).len(), Spot::default())?;
+            m.pay(m.items(list).len(), SourcePos::default())?;
             let items = (0..m.items(list).len()).map(|at| m.part(list, at).map(Value::Ref));
-            let items = items.collect::<Out<Vec<_>>>()?;
+            let items = items.collect::<EvalResult<Vec<_>>>()?;
             is_sorted(m, &items, site)
         },
         _ => return None,
     })
 }
 
-pub(super) fn is_sorted(m: &mut Machine<'_>, items: &[Value], site: &Site) -> Out {
+pub(super) fn is_sorted(m: &mut Machine<'_>, items: &[Value], site: &CallSite) -> EvalResult {
     let by = m.by_site(site);
     for two in items.windows(2) {
         if !m.is(&two[0], Relation::AtMost, &two[1], &by)? {
@@ -430,10 +430,10 @@ pub(super) fn is_sorted(m: &mut Machine<'_>, items: &[Value], site: &Site) -> Ou
 fn sort_list(
     m: &mut Machine<'_>,
     list: Place,
-    is_before: impl FnMut(&mut Machine<'_>, &Value, &Value) -> Out<bool>,
-) -> Out {
+    is_before: impl FnMut(&mut Machine<'_>, &Value, &Value) -> EvalResult<bool>,
+) -> EvalResult {
     let items = m.items(list).to_vec();
-    m.pay(items.len(), Spot::default())?;
+    m.pay(items.len(), SourcePos::default())?;
     let sorted = sort(m, items, is_before)?;
     m.items_mut(list).clone_from_slice(&sorted);
     Ok(Value::unit())

@@ -7,23 +7,23 @@
 use std::cmp::Ordering;
 
 use super::{args, bool, closure, int, part, place, some};
-use crate::diagnostic::Spot;
-use crate::ir::Site;
+use crate::diagnostic::SourcePos;
+use crate::ir::CallSite;
 use crate::iter::{self, Iter, hash_order, is_true};
-use crate::machine::{By, Machine, Native, Out};
+use crate::machine::{ComparisonType, Machine, Native, EvalResult};
 use crate::value::{Place, Value};
 
-fn is_map(site: &Site) -> bool {
+fn is_map(site: &CallSite) -> bool {
     site.name.starts_with("BTreeMap") || site.name.starts_with("HashMap")
 }
 
-fn is_hashed(site: &Site) -> bool {
+fn is_hashed(site: &CallSite) -> bool {
     site.name.starts_with("Hash")
 }
 
 /// Binary-searches `0..length` for the first index at which `is_before` is false. Returns `length` if there
 /// is none.
-fn bisect(length: usize, mut is_before: impl FnMut(usize) -> Out<bool>) -> Out<usize> {
+fn bisect(length: usize, mut is_before: impl FnMut(usize) -> EvalResult<bool>) -> EvalResult<usize> {
     let (mut low, mut high) = (0, length);
     while low < high {
         let middle = usize::midpoint(low, high);
@@ -33,12 +33,12 @@ fn bisect(length: usize, mut is_before: impl FnMut(usize) -> Out<bool>) -> Out<u
 }
 
 /// Binary-searches a map or set for `key`. Returns `Ok` with its index, or `Err` with the insertion point.
-fn locate(m: &mut Machine<'_>, map: Place, key: &Value, site: &Site) -> Out<Result<usize, usize>> {
+fn locate(m: &mut Machine<'_>, map: Place, key: &Value, site: &CallSite) -> EvalResult<Result<usize, usize>> {
     let (by, is_map, length) = (m.by_site(site), is_map(site), m.items(map).len());
     if by.is_derived() {
         return Ok(m.items(map).binary_search_by(|item| m.order(key_of(item, is_map), key)));
     }
-    let mut order = |at: usize| -> Out<Ordering> {
+    let mut order = |at: usize| -> EvalResult<Ordering> {
         let item = m.part(map, at)?;
         let item = if is_map { m.part(item, 0)? } else { item };
         m.total_order(key, &Value::Ref(item), &by)
@@ -52,23 +52,23 @@ fn key_of(item: &Value, is_map: bool) -> &Value {
 }
 
 /// Deducts from the step budget the cost of finding a key and shifting the items after it.
-pub(super) fn pay_search(m: &mut Machine<'_>, map: Place) -> Out<()> {
-    m.pay(1 + m.items(map).len() / 16, Spot::default())
+pub(super) fn pay_search(m: &mut Machine<'_>, map: Place) -> EvalResult<()> {
+    m.pay(1 + m.items(map).len() / 16, SourcePos::default())
 }
 
-fn search(m: &mut Machine<'_>, map: Place, key: &Value, site: &Site) -> Out<Result<usize, usize>> {
+fn search(m: &mut Machine<'_>, map: Place, key: &Value, site: &CallSite) -> EvalResult<Result<usize, usize>> {
     pay_search(m, map)?;
     locate(m, map, key, site)
 }
 
-pub(super) fn insert_at(m: &mut Machine<'_>, map: Place, at: usize, item: Value) -> Out<()> {
-    m.count(&Value::Int(m.items(map).len() as i128 + 1), Spot::default())?;
+pub(super) fn insert_at(m: &mut Machine<'_>, map: Place, at: usize, item: Value) -> EvalResult<()> {
+    m.count(&Value::Int(m.items(map).len() as i128 + 1), SourcePos::default())?;
     m.list_mut(map).insert(at, item);
     Ok(())
 }
 
 /// Inserts a key and value into a map, and returns the key's previous value, if any.
-fn put(m: &mut Machine<'_>, map: Place, key: Value, value: Value, site: &Site) -> Out<Option<Value>> {
+fn put(m: &mut Machine<'_>, map: Place, key: Value, value: Value, site: &CallSite) -> EvalResult<Option<Value>> {
     match search(m, map, &key, site)? {
         Ok(at) => Ok(m.list_mut(map)[at].parts_mut().map(|entry| std::mem::replace(&mut entry[1], value))),
         Err(at) => insert_at(m, map, at, Value::List(vec![key, value])).map(|()| None),
@@ -76,23 +76,23 @@ fn put(m: &mut Machine<'_>, map: Place, key: Value, value: Value, site: &Site) -
 }
 
 /// Wraps `items` in an iterator value, reordering them if they come from a hash collection.
-fn walk(m: &mut Machine<'_>, items: Iter, site: &Site) -> Out {
+fn walk(m: &mut Machine<'_>, items: Iter, site: &CallSite) -> EvalResult {
     Ok(Value::Iter(Box::new(if is_hashed(site) { items.hashed(m)? } else { items })))
 }
 
 /// Returns an iterator of references to a set's items, or to a map's keys (`column` 0) or values (`column`
 /// 1).
-fn walk_refs(m: &mut Machine<'_>, of: &Value, column: Option<usize>, site: &Site) -> Out {
+fn walk_refs(m: &mut Machine<'_>, of: &Value, column: Option<usize>, site: &CallSite) -> EvalResult {
     let list = place(m, of);
     walk(m, Iter::Refs(list, 0, m.items(list).len(), column), site)
 }
 
 /// Collects an iterator into a set or map. Among equal keys, the last one wins.
-pub(super) fn sorted_of(m: &mut Machine<'_>, mut items: Iter, is_map: bool, by: &By) -> Out {
+pub(super) fn sorted_of(m: &mut Machine<'_>, mut items: Iter, is_map: bool, by: &ComparisonType) -> EvalResult {
     let mut sorted: Vec<Value> = Vec::new();
     let has_own_equality = m.has_own_equality(by);
     while let Some(item) = items.next(m)? {
-        m.pay(1 + sorted.len() / 16, Spot::default())?;
+        m.pay(1 + sorted.len() / 16, SourcePos::default())?;
         let key = key_of(&item, is_map);
         let at = bisect(sorted.len(), |at| Ok(m.total_order(key_of(&sorted[at], is_map), key, by)?.is_le()))?;
         // The standard library sorts by `Ord`, then removes duplicates by `PartialEq`.
@@ -165,7 +165,7 @@ fn shared(name: &str) -> Option<Native> {
     })
 }
 
-fn range(m: &mut Machine<'_>, of: &Value, bounds: &Value, site: &Site) -> Out {
+fn range(m: &mut Machine<'_>, of: &Value, bounds: &Value, site: &CallSite) -> EvalResult {
     let (list, [start, end, is_closed]) = (place(m, of), bounds.parts()) else {
         unreachable!("bounds have three parts")
     };
@@ -247,7 +247,7 @@ pub(crate) const SET_OPERATOR: Native = |m, a, site| {
 
 /// Returns sorted references to the items in the union, intersection, difference or symmetric difference of
 /// two sets.
-fn combined(m: &mut Machine<'_>, sets: &[Value], site: &Site) -> Out<Vec<Value>> {
+fn combined(m: &mut Machine<'_>, sets: &[Value], site: &CallSite) -> EvalResult<Vec<Value>> {
     let (first, second) = (&sets[0], &sets[1]);
     let (own, added) = match site.name.rsplit(':').next() {
         Some("intersection") => return common(m, first, second, true, site),
@@ -255,7 +255,7 @@ fn combined(m: &mut Machine<'_>, sets: &[Value], site: &Site) -> Out<Vec<Value>>
         Some("union") => {
             let list = place(m, first);
             let own = (0..m.items(list).len()).map(|at| m.part(list, at).map(Value::Ref));
-            (own.collect::<Out<Vec<_>>>()?, common(m, second, first, false, site)?)
+            (own.collect::<EvalResult<Vec<_>>>()?, common(m, second, first, false, site)?)
         }
         _ => (common(m, first, second, false, site)?, common(m, second, first, false, site)?),
     };
@@ -274,7 +274,7 @@ fn combined(m: &mut Machine<'_>, sets: &[Value], site: &Site) -> Out<Vec<Value>>
 
 /// Returns references to the items of set `first` that are in `second` or, if `wanted` is false, that are
 /// not.
-fn common(m: &mut Machine<'_>, first: &Value, second: &Value, wanted: bool, site: &Site) -> Out<Vec<Value>> {
+fn common(m: &mut Machine<'_>, first: &Value, second: &Value, wanted: bool, site: &CallSite) -> EvalResult<Vec<Value>> {
     let (first, second) = (place(m, first), place(m, second));
     let mut found = Vec::new();
     for index in 0..m.items(first).len() {
@@ -365,7 +365,7 @@ pub(crate) const COPIED_PAIRS: Native = |m, a, site| {
             Value::Ref(place) => m.copy(*place),
             other => Ok(other.clone()),
         });
-        copies.push(Value::List(parts.collect::<Out<_>>()?));
+        copies.push(Value::List(parts.collect::<EvalResult<_>>()?));
     }
     Ok(Value::Iter(Box::new(Iter::Values(copies.into_iter()))))
 };

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use super::{amount, bool, some};
-use crate::ir::Site;
-use crate::machine::{Machine, Native, Out, duration};
+use crate::ir::CallSite;
+use crate::machine::{Machine, Native, EvalResult, duration};
 use crate::value::Value;
 
 pub(super) fn number(m: &Machine<'_>, value: &Value) -> f64 {
@@ -14,11 +14,11 @@ pub(super) fn number(m: &Machine<'_>, value: &Value) -> f64 {
     }
 }
 
-fn one(m: &Machine<'_>, a: &[Value], site: &Site, math: fn(f64) -> f64) -> Out {
+fn one(m: &Machine<'_>, a: &[Value], site: &CallSite, math: fn(f64) -> f64) -> EvalResult {
     Ok(Value::float(m.program.types[site.gives as usize].rounded(math(number(m, &a[0])))))
 }
 
-fn two(m: &Machine<'_>, a: &[Value], site: &Site, math: fn(f64, f64) -> f64) -> Out {
+fn two(m: &Machine<'_>, a: &[Value], site: &CallSite, math: fn(f64, f64) -> f64) -> EvalResult {
     Ok(Value::float(m.program.types[site.gives as usize].rounded(math(number(m, &a[0]), number(m, &a[1])))))
 }
 
@@ -68,7 +68,7 @@ pub(super) fn time(m: &Machine<'_>, value: &Value) -> Duration {
     }
 }
 
-fn of_seconds(m: &Machine<'_>, seconds: f64, site: &Site) -> Out {
+fn of_seconds(m: &Machine<'_>, seconds: f64, site: &CallSite) -> EvalResult {
     Duration::try_from_secs_f64(seconds).map(Value::duration).or_else(|bad| m.fail(site.at, bad.to_string()))
 }
 

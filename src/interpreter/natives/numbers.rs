@@ -2,10 +2,10 @@
 
 use super::{args, bool, some};
 use crate::builtin::STRING;
-use crate::diagnostic::{Diagnostic, Spot};
+use crate::diagnostic::{Diagnostic, SourcePos};
 use crate::impls::FROM;
-use crate::ir::{Math, Relation, Site};
-use crate::machine::{Machine, Native, Out, calculate};
+use crate::ir::{Math, Relation, CallSite};
+use crate::machine::{Machine, Native, EvalResult, calculate};
 use crate::types::{Int, Ty};
 use crate::value::Value;
 
@@ -24,11 +24,11 @@ pub(super) fn any(name: &str) -> Option<Native> {
         },
         "to_string" => crate::machine::words::to_string,
         "cmp" => |m, a, site| {
-            m.pay(1, Spot::default())?;
+            m.pay(1, SourcePos::default())?;
             m.total_order(&a[0], &a[1], &m.by_site(site)).map(Value::ordering)
         },
         "partial_cmp" => |m, a, site| {
-            m.pay(1, Spot::default())?;
+            m.pay(1, SourcePos::default())?;
             some(m.partial_order(&a[0], &a[1], &m.by_site(site))?.map(Value::ordering))
         },
         "eq" => |m, a, site| related(m, &a, Relation::Equal, site),
@@ -73,13 +73,13 @@ pub(super) fn any(name: &str) -> Option<Native> {
     })
 }
 
-fn related(m: &mut Machine<'_>, a: &[Value], relation: Relation, site: &Site) -> Out {
-    m.pay(1, Spot::default())?;
+fn related(m: &mut Machine<'_>, a: &[Value], relation: Relation, site: &CallSite) -> EvalResult {
+    m.pay(1, SourcePos::default())?;
     bool(m.is(&a[0], relation, &a[1], &m.by_site(site))?)
 }
 
 /// Implements `into` and `from` by converting `value` to the call's return type.
-fn convert(m: &mut Machine<'_>, value: Value, site: &Site) -> Out {
+fn convert(m: &mut Machine<'_>, value: Value, site: &CallSite) -> EvalResult {
     let program = m.program;
     let [from, to] =
         [site.key.unwrap_or(site.on), site.gives].map(|ty| m.resolved(&program.types[ty as usize]));
@@ -118,7 +118,7 @@ pub(crate) const VARIANT_NUMBER: Native = |m, a, site| {
     Ok(Value::Int(m.program.world.types[name].variants[usize::from(a[0].tag())].number))
 };
 
-fn try_convert(m: &mut Machine<'_>, a: Vec<Value>, site: &Site) -> Out {
+fn try_convert(m: &mut Machine<'_>, a: Vec<Value>, site: &CallSite) -> EvalResult {
     let [value] = args(a);
     let wanted = match &m.program.types[site.gives as usize] {
         Ty::Named(_, parts) => parts.first().cloned(),
@@ -240,12 +240,12 @@ pub(super) fn find(name: &str) -> Option<Native> {
     })
 }
 
-fn give(value: Option<i128>, what: &str, site: &Site) -> Out {
+fn give(value: Option<i128>, what: &str, site: &CallSite) -> EvalResult {
     value.map(Value::Int).ok_or_else(|| Diagnostic::running(site.at, what).into())
 }
 
 /// Returns the integer type of the call's receiver and the values of its integer arguments.
-fn numbers<const N: usize>(m: &Machine<'_>, a: Vec<Value>, site: &Site) -> (Int, [i128; N]) {
+fn numbers<const N: usize>(m: &Machine<'_>, a: Vec<Value>, site: &CallSite) -> (Int, [i128; N]) {
     let int = m.int(site.on).unwrap_or(Int::I64);
     let number = |value| {
         if let Value::Int(number) = value { number } else { unreachable!("a number is checked before") }
@@ -253,7 +253,7 @@ fn numbers<const N: usize>(m: &Machine<'_>, a: Vec<Value>, site: &Site) -> (Int,
     (int, args::<N>(a).map(number))
 }
 
-fn bits(m: &Machine<'_>, a: Vec<Value>, site: &Site, count: fn(u128) -> u32) -> Out {
+fn bits(m: &Machine<'_>, a: Vec<Value>, site: &CallSite, count: fn(u128) -> u32) -> EvalResult {
     let (int, [value]) = numbers(m, a, site);
     let width = int.bits();
     let kept = (value as u128) & ((1 << width) - 1);
@@ -266,7 +266,7 @@ fn bits(m: &Machine<'_>, a: Vec<Value>, site: &Site, count: fn(u128) -> u32) -> 
     Ok(Value::Int(counted.into()))
 }
 
-fn checked(m: &Machine<'_>, a: Vec<Value>, site: &Site, math: Math) -> Out {
+fn checked(m: &Machine<'_>, a: Vec<Value>, site: &CallSite, math: Math) -> EvalResult {
     let (int, [a, b]) = numbers(m, a, site);
     some(calculate(math, int, a, b).ok().map(Value::Int))
 }
@@ -274,15 +274,15 @@ fn checked(m: &Machine<'_>, a: Vec<Value>, site: &Site, math: Math) -> Out {
 fn exact(
     m: &Machine<'_>,
     a: Vec<Value>,
-    site: &Site,
+    site: &CallSite,
     math: fn(i128, i128) -> i128,
     fit: fn(Int, i128) -> i128,
-) -> Out {
+) -> EvalResult {
     let (int, [a, b]) = numbers(m, a, site);
     Ok(Value::Int(fit(int, math(a, b))))
 }
 
-fn overflowing(m: &Machine<'_>, a: Vec<Value>, site: &Site, math: fn(i128, i128) -> i128) -> Out {
+fn overflowing(m: &Machine<'_>, a: Vec<Value>, site: &CallSite, math: fn(i128, i128) -> i128) -> EvalResult {
     let (int, [a, b]) = numbers(m, a, site);
     let value = math(a, b);
     let wrapped = if value == i128::MAX { int.wrap(a.wrapping_mul(b)) } else { int.wrap(value) };
@@ -306,6 +306,6 @@ pub(super) fn range(of: &str, name: &str) -> Option<Native> {
 }
 
 /// Returns the operator that tests an item against a range's end: `<=` for an inclusive range, otherwise `<`.
-fn before_end(site: &Site) -> Relation {
+fn before_end(site: &CallSite) -> Relation {
     if site.name.starts_with("RangeInclusive") { Relation::AtMost } else { Relation::Less }
 }

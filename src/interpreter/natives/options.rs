@@ -2,10 +2,10 @@
 
 use super::{args, bool, closure, place, some};
 use crate::builtin::STRING;
-use crate::diagnostic::Spot;
-use crate::ir::Site;
+use crate::diagnostic::SourcePos;
+use crate::ir::CallSite;
 use crate::iter::{Iter, is_true, payload, with_ref};
-use crate::machine::{Machine, Native, Out};
+use crate::machine::{Machine, Native, EvalResult};
 use crate::types::Ty;
 use crate::value::Value;
 
@@ -29,13 +29,13 @@ pub(super) fn find(of: &str, name: &str) -> Option<Native> {
 }
 
 /// Returns the variant tag of `Some` for an `Option` method, or of `Ok` for a `Result` method.
-fn good(site: &Site) -> u16 {
+fn good(site: &CallSite) -> u16 {
     u16::from(site.name.starts_with("Option"))
 }
 
 /// Unpacks an interpreted `Option` or `Result`. Returns `Ok` with the success value, or `Err` with the error
 /// value if there is one.
-fn split(site: &Site, value: Value) -> Result<Value, Option<Value>> {
+fn split(site: &CallSite, value: Value) -> Result<Value, Option<Value>> {
     let Value::Variant(tag, parts) = value else { unreachable!("it is checked before, not {value:?}") };
     let part = parts.into_iter().next();
     if tag == good(site) { part.ok_or(None) } else { Err(part) }
@@ -278,9 +278,9 @@ fn ordering(name: &str) -> Option<Native> {
             let [a, b] = args(a);
             Ok(if tag(&a) == 1 { b } else { a })
         },
-        "then_with" => |m: &mut Machine<'_>, a, _| -> Out {
+        "then_with" => |m: &mut Machine<'_>, a, _| -> EvalResult {
             let [a, f] = args(a);
-            m.pay(1, Spot::default())?;
+            m.pay(1, SourcePos::default())?;
             if tag(&a) == 1 { m.invoke(&mut closure(f), []) } else { Ok(a) }
         },
         _ => return None,

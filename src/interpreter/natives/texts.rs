@@ -7,10 +7,10 @@ use std::sync::Arc;
 
 use super::{bool, int, place, some};
 use crate::builtin::{FLOAT, FLOAT32};
-use crate::diagnostic::Spot;
-use crate::ir::Site;
+use crate::diagnostic::SourcePos;
+use crate::ir::CallSite;
 use crate::iter::Iter;
-use crate::machine::{Machine, Native, Out};
+use crate::machine::{Machine, Native, EvalResult};
 use crate::types::{Int, Ty};
 use crate::value::{Value, letter};
 
@@ -25,7 +25,7 @@ pub(super) fn text(m: &Machine<'_>, value: &Value) -> Arc<str> {
 
 /// Returns the receiver and the pattern of a string search method, and deducts the cost of the search from
 /// the step budget.
-fn searched(m: &mut Machine<'_>, a: &[Value]) -> Out<(Arc<str>, Arc<str>)> {
+fn searched(m: &mut Machine<'_>, a: &[Value]) -> EvalResult<(Arc<str>, Arc<str>)> {
     let (whole, pattern) = (text(m, &a[0]), text(m, &a[1]));
     m.pay_bytes(whole.len() + pattern.len())?;
     Ok((whole, pattern))
@@ -35,16 +35,16 @@ fn part(text: &str) -> Value {
     Value::Str(text.into())
 }
 
-fn each(m: &mut Machine<'_>, items: Vec<Value>) -> Out {
-    m.pay(items.len(), Spot::default())?;
+fn each(m: &mut Machine<'_>, items: Vec<Value>) -> EvalResult {
+    m.pay(items.len(), SourcePos::default())?;
     Ok(Value::Iter(Box::new(Iter::Values(items.into_iter()))))
 }
 
-fn sum(m: &mut Machine<'_>, a: &[Value]) -> Out {
+fn sum(m: &mut Machine<'_>, a: &[Value]) -> EvalResult {
     m.string(&[text(m, &a[0]), text(m, &a[1])].concat())
 }
 
-fn append(m: &mut Machine<'_>, a: &[Value]) -> Out<()> {
+fn append(m: &mut Machine<'_>, a: &[Value]) -> EvalResult<()> {
     let to = place(m, &a[0]);
     *m.look_mut(to) = sum(m, a)?;
     Ok(())
@@ -101,7 +101,7 @@ pub(super) fn find(name: &str) -> Option<Native> {
 }
 
 /// Evaluates the string slicing expression `text[start..end]`.
-fn substring(m: &mut Machine<'_>, a: &[Value], at: Spot) -> Out {
+fn substring(m: &mut Machine<'_>, a: &[Value], at: SourcePos) -> EvalResult {
     let (whole, bounds) = (text(m, &a[0]), a[1].parts());
     let length = whole.len() as u64;
     let (start, end) = (super::amount(&bounds[0]), bounds.get(1).map_or(length, super::amount));
@@ -130,7 +130,7 @@ fn substring(m: &mut Machine<'_>, a: &[Value], at: Spot) -> Out {
 }
 
 /// Joins strings or characters into a `String`, with `between` as the separator.
-pub(super) fn joined(m: &mut Machine<'_>, mut items: Iter, between: &str) -> Out {
+pub(super) fn joined(m: &mut Machine<'_>, mut items: Iter, between: &str) -> EvalResult {
     let (mut all, mut before) = (String::new(), "");
     while let Some(item) = items.next(m)? {
         all += std::mem::replace(&mut before, between);
@@ -140,7 +140,7 @@ pub(super) fn joined(m: &mut Machine<'_>, mut items: Iter, between: &str) -> Out
     m.string(&all)
 }
 
-fn parse(m: &mut Machine<'_>, of: &Value, site: &Site) -> Out {
+fn parse(m: &mut Machine<'_>, of: &Value, site: &CallSite) -> EvalResult {
     fn read<T: FromStr<Err: Display + Debug>>(text: &str, value: fn(T) -> Value) -> Value {
         match text.parse() {
             Ok(read) => Value::Variant(0, vec![value(read)]),

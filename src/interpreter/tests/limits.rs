@@ -1,7 +1,7 @@
 //! Tests behaviour that cannot be compared with `rustc`: hash iteration order, limits on strings, and the
 //! report of unsupported features.
 
-use lightcone_interpreter::{Program, Value, When};
+use lightcone_interpreter::{Program, Value, DiagnosticKind};
 
 fn called(body: &str) -> Result<Value, lightcone_interpreter::Diagnostic> {
     let text = format!("use std::collections::*; fn f() -> String {{ {body} }}");
@@ -23,17 +23,17 @@ fn hash_set_iteration_order_is_the_same_for_all_methods() {
 fn string_operations_respect_size_and_step_limits() {
     let long = r#"let long = format!("{:60000}", 1); let list = vec![vec![long.clone(); 10_000]];"#;
     for (body, when) in [
-        (r#"let mut a = "a".to_string(); loop { a = a.clone() + &a; }"#, When::Full),
-        (r#"format!("{0:65535}{0:65535}", 1)"#, When::Full),
-        (r#"format!("{:.65535}", 1.0)"#, When::Full),
-        (r#"format!("{:1$}", 1, 999_999_999)"#, When::Running),
-        (r#"format!("{list:?}")"#, When::Full),
-        (r#"list[0].join("")"#, When::Full),
-        ("list[0].iter().cloned().collect()", When::Full),
-        (r#"for _ in 0..30 { format!("{:60000}", 1); } long"#, When::Spent),
-        ("for _ in 0..30 { long.contains('x'); } long", When::Spent),
-        ("for _ in 0..2 { long.chars(); } long", When::Spent),
-        ("(list == list).to_string()", When::Spent),
+        (r#"let mut a = "a".to_string(); loop { a = a.clone() + &a; }"#, DiagnosticKind::Full),
+        (r#"format!("{0:65535}{0:65535}", 1)"#, DiagnosticKind::Full),
+        (r#"format!("{:.65535}", 1.0)"#, DiagnosticKind::Full),
+        (r#"format!("{:1$}", 1, 999_999_999)"#, DiagnosticKind::Running),
+        (r#"format!("{list:?}")"#, DiagnosticKind::Full),
+        (r#"list[0].join("")"#, DiagnosticKind::Full),
+        ("list[0].iter().cloned().collect()", DiagnosticKind::Full),
+        (r#"for _ in 0..30 { format!("{:60000}", 1); } long"#, DiagnosticKind::Spent),
+        ("for _ in 0..30 { long.contains('x'); } long", DiagnosticKind::Spent),
+        ("for _ in 0..2 { long.chars(); } long", DiagnosticKind::Spent),
+        ("(list == list).to_string()", DiagnosticKind::Spent),
     ] {
         assert_eq!(called(&format!("{long} {body}")).map_err(|fault| fault.when).err(), Some(when), "{body}");
     }

@@ -11,7 +11,7 @@ use proc_macro2::{Delimiter, Group, Ident, Punct, Spacing, TokenStream, TokenTre
 use syn::{Error, Result};
 
 use super::{is_sign, names, regrouped};
-use crate::diagnostic::Spot;
+use crate::diagnostic::SourcePos;
 use scopes::{Binding, Import, Meaning, ROOT, Scope, Scopes};
 
 /// The kind of syntax inside a pair of brackets.
@@ -26,7 +26,7 @@ enum Content {
 struct Flattener {
     scopes: Scopes,
     /// The scope index of each module and block, keyed by the position of its opening brace.
-    braces: BTreeMap<Spot, usize>,
+    braces: BTreeMap<SourcePos, usize>,
     /// For each name, the scopes that declare it or import it as an external name.
     meanings: BTreeMap<String, Vec<usize>>,
     /// The variant names of each enum, keyed by the enum's scope and name.

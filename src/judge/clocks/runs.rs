@@ -6,13 +6,13 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use lightcone_interpreter::{Diagnostic, Value, When};
+use lightcone_interpreter::{Diagnostic, Value, DiagnosticKind};
 use lightcone_words::say;
 
-use super::{Act, Clock, Event, World, Wrong};
+use super::{Act, Clock, Event, World, Violation};
 use crate::chance::Chance;
 use crate::shrink::{Played, smaller, smallest};
-use crate::{Broken, FULL, Found, STEPS};
+use crate::{FailedClaim, FULL, JudgeOutcome, STEPS};
 
 /// Bounds of the exhaustive search, as (number of nodes, maximum number of events).
 const SMALL: [(usize, usize); 2] = [(2, 5), (3, 4)];
@@ -35,13 +35,13 @@ const TALKS: usize = 520;
 /// Number of nodes in the large-cluster test: one more than in any random run.
 const CROWD: usize = NODES + 1;
 
-pub(super) fn judge<C: Clock>(clock: &C, seeds: Range<u64>) -> Result<Found, Diagnostic> {
+pub(super) fn judge<C: Clock>(clock: &C, seeds: Range<u64>) -> Result<JudgeOutcome, Diagnostic> {
     let mut unwritten = None;
     for length in 1..=SMALL[0].1 {
         for (nodes, _) in SMALL.into_iter().filter(|(_, longest)| length <= *longest) {
             let world = World::new(clock, nodes)?;
             if let Some(broken) = search(clock, &world, length, &mut unwritten)? {
-                return Ok(Found::Broken(broken));
+                return Ok(JudgeOutcome::Broken(broken));
             }
         }
     }
@@ -53,7 +53,7 @@ pub(super) fn judge<C: Clock>(clock: &C, seeds: Range<u64>) -> Result<Found, Dia
         if let Some((world, wrong)) = long(clock)?
             && is_real(&world, &wrong)
         {
-            return Ok(Found::Broken(world.broken::<C>(wrong, None)));
+            return Ok(JudgeOutcome::Broken(world.broken::<C>(wrong, None)));
         }
     }
     let found = smallest(clock.program(), seeds, |seed| {
@@ -62,14 +62,14 @@ pub(super) fn judge<C: Clock>(clock: &C, seeds: Range<u64>) -> Result<Found, Dia
         Ok(Some((simpler(clock, acts, broken, nodes, seed)?, ())))
     })?;
     Ok(match found {
-        Ok((broken, ())) => Found::Broken(broken),
-        Err(runs) => Found::Kept(runs, if C::ALIKE { NODES } else { CROWD }),
+        Ok((broken, ())) => JudgeOutcome::Broken(broken),
+        Err(runs) => JudgeOutcome::Kept(runs, if C::ALIKE { NODES } else { CROWD }),
     })
 }
 
 /// Returns whether a violation is a real bug in the clock rather than a resource limit. With large counters,
 /// a correct loop may need more steps than the interpreter allows.
-fn is_real(world: &World, wrong: &Wrong) -> bool {
+fn is_real(world: &World, wrong: &Violation) -> bool {
     let times =
         |event: &Event| if let Act::Does(_, times) | Act::Talks(_, times) = event.act { times } else { 1 };
     let is_long = || world.events.iter().any(|event| times(event) > EACH);
@@ -77,12 +77,12 @@ fn is_real(world: &World, wrong: &Wrong) -> bool {
     let is_huge = |event: &Event| event.stamp.number() > Some(u64::MAX / 2);
     let overflows = wrong.fault.as_ref().is_some_and(|fault| fault.what.ends_with("add with overflow"));
     let is_limit =
-        wrong.is(When::Spent) || wrong.is(When::Full) || overflows && world.events.iter().any(is_huge);
-    !(wrong.is(When::Deep) || is_limit && is_long())
+        wrong.is(DiagnosticKind::Spent) || wrong.is(DiagnosticKind::Full) || overflows && world.events.iter().any(is_huge);
+    !(wrong.is(DiagnosticKind::Deep) || is_limit && is_long())
 }
 
 /// Tests receiving a message from a correct peer whose counter no longer fits in 16 or 32 bits.
-fn far<C: Clock>(clock: &C) -> Result<Option<(World, Wrong)>, Diagnostic> {
+fn far<C: Clock>(clock: &C) -> Result<Option<(World, Violation)>, Diagnostic> {
     // The peer uses the same increment as the learner's clock, because `merge` may rely on it.
     let mut peer = clock.start(0, 2)?;
     let (first, second) = (clock.tick(&mut peer)?, clock.tick(&mut peer)?);
@@ -117,7 +117,7 @@ fn later(first: &Value, second: &Value, ticks: u64) -> Option<Value> {
 
 /// Tests counters that are far apart: one node performs up to `many` local events, then sends to or receives
 /// from a node that has done nothing.
-fn climb<C: Clock>(clock: &C, many: usize, steps_left: u64) -> Result<Option<(World, Wrong)>, Diagnostic> {
+fn climb<C: Clock>(clock: &C, many: usize, steps_left: u64) -> Result<Option<(World, Violation)>, Diagnostic> {
     // Try without messages first, because a failure then gives a smaller counterexample.
     let mut high = World::new(clock, 2)?;
     let mut wrong = high.act(clock, Act::Does(0, 1))?;
@@ -151,7 +151,7 @@ fn climb<C: Clock>(clock: &C, many: usize, steps_left: u64) -> Result<Option<(Wo
 
 /// Starting from the state `high`, tests one message in each direction between the two nodes. Returns the
 /// first violation.
-fn meet<C: Clock>(clock: &C, high: &World) -> Result<Option<(World, Wrong)>, Diagnostic> {
+fn meet<C: Clock>(clock: &C, high: &World) -> Result<Option<(World, Violation)>, Diagnostic> {
     for (from, to) in [(0, 1), (1, 0)] {
         let mut world = high.clone();
         for act in [Act::Sends(0, from, to), Act::Gets(0)] {
@@ -164,7 +164,7 @@ fn meet<C: Clock>(clock: &C, high: &World) -> Result<Option<(World, Wrong)>, Dia
 }
 
 /// Tests a long ping-pong exchange between two nodes.
-fn talk<C: Clock>(clock: &C) -> Result<Option<(World, Wrong)>, Diagnostic> {
+fn talk<C: Clock>(clock: &C) -> Result<Option<(World, Violation)>, Diagnostic> {
     let mut world = World::new(clock, 2)?;
     let most = clock.program().spent() + STEPS / 8;
     for nth in 0..TALKS {
@@ -187,7 +187,7 @@ fn talk<C: Clock>(clock: &C) -> Result<Option<(World, Wrong)>, Diagnostic> {
 
 /// Tests a larger cluster with two runs: a round trip between the last and first nodes, and a message relayed
 /// through all nodes.
-fn crowd<C: Clock>(clock: &C) -> Result<Option<(World, Wrong)>, Diagnostic> {
+fn crowd<C: Clock>(clock: &C) -> Result<Option<(World, Violation)>, Diagnostic> {
     // If the nodes are interchangeable, an extra node changes nothing.
     if C::ALIKE {
         return Ok(None);
@@ -213,7 +213,7 @@ fn search<C: Clock>(
     world: &World,
     left: usize,
     unwritten: &mut Option<Diagnostic>,
-) -> Result<Option<Broken>, Diagnostic> {
+) -> Result<Option<FailedClaim>, Diagnostic> {
     for act in world.next::<C>().into_iter().filter(|act| !is_mirrored(world, *act)) {
         clock.program().within(STEPS)?;
         let mut next = world.clone();
@@ -251,7 +251,7 @@ fn is_mirrored(world: &World, act: Act) -> bool {
 
 /// Executes a random run of up to 36 actions, with reordered and lost messages. If it fails, returns the
 /// actions, the violation and the number of nodes.
-fn draw<C: Clock>(clock: &C, seed: u64) -> Result<Option<(Vec<Act>, Broken, usize)>, Diagnostic> {
+fn draw<C: Clock>(clock: &C, seed: u64) -> Result<Option<(Vec<Act>, FailedClaim, usize)>, Diagnostic> {
     let mut chance = Chance::new(seed);
     let nodes = 2 + chance.below(NODES - 1);
     let length = 6 + chance.below(31);
@@ -268,7 +268,7 @@ fn draw<C: Clock>(clock: &C, seed: u64) -> Result<Option<(Vec<Act>, Broken, usiz
             Act::Does(node, if chance.percent(25) { 1 + chance.below(12) } else { 1 })
         };
         if let Some(wrong) = world.act(clock, act)? {
-            if wrong.is(When::Deep)
+            if wrong.is(DiagnosticKind::Deep)
                 && let Some(fault) = wrong.fault
             {
                 return Err(fault);
@@ -285,10 +285,10 @@ fn draw<C: Clock>(clock: &C, seed: u64) -> Result<Option<(Vec<Act>, Broken, usiz
 fn simpler<C: Clock>(
     clock: &C,
     mut acts: Vec<Act>,
-    mut broken: Broken,
+    mut broken: FailedClaim,
     nodes: usize,
     seed: u64,
-) -> Result<Broken, Diagnostic> {
+) -> Result<FailedClaim, Diagnostic> {
     let receiver = |acts: &[Act], id: usize| {
         acts.iter().find_map(|act| match act {
             Act::Sends(it, _, to) if *it == id => Some(*to),
@@ -352,7 +352,7 @@ fn play<C: Clock>(
     acts: &[Act],
     nodes: usize,
     seed: u64,
-) -> Result<Played<Act, Broken>, Diagnostic> {
+) -> Result<Played<Act, FailedClaim>, Diagnostic> {
     let mut world = World::new(clock, nodes)?;
     for act in acts {
         if let Act::Gets(id) = act

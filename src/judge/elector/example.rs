@@ -3,7 +3,7 @@
 use lightcone_interpreter::{Diagnostic, Program};
 use lightcone_words::translated;
 
-use super::{Act, World, Wrong};
+use super::{Act, World, Violation};
 use crate::Example;
 
 const NODES: usize = 3;
@@ -30,7 +30,7 @@ pub(super) fn play(program: &Program) -> Result<Example, Diagnostic> {
 
 /// Drives the example election, delivering messages in the order sent. Whenever no message is in flight and
 /// there is no leader, the first node times out again.
-fn act(world: &mut World<'_>) -> Result<Option<Wrong>, Diagnostic> {
+fn act(world: &mut World<'_>) -> Result<Option<Violation>, Diagnostic> {
     for nth in 0..MAX_ACTS {
         let act = match world.mail.iter().find(|mail| mail.arrived == 0) {
             _ if nth == 1 => Act::Wakes(NODES - 1),

@@ -18,10 +18,10 @@ use std::ops::Range;
 use lightcone_interpreter::{Diagnostic, Program};
 use lightcone_words::{say, translated};
 
-use super::{Act, SOMEBODY, World, Wrong, name};
+use super::{Act, SOMEBODY, World, Violation, name};
 use crate::chance::Chance;
 use crate::shrink::{smaller, smallest};
-use crate::{Broken, Found, STEPS};
+use crate::{FailedClaim, JudgeOutcome, STEPS};
 
 /// Maximum number of states that the breadth-first search explores for each cluster size.
 const STATES: usize = 1_500;
@@ -52,32 +52,32 @@ const ENDLESS: usize = 12;
 /// Message limit that stops programs which answer every message with more messages and would never finish.
 const MAIL: usize = 400;
 
-pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<Found, Diagnostic> {
+pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<JudgeOutcome, Diagnostic> {
     // Defer these failures: a later search often finds a smaller run with two leaders.
-    let mut late: Vec<Bad> = Vec::new();
+    let mut late: Vec<FailingRun> = Vec::new();
     for nodes in 2..=NODES {
         let alone = |program, nodes| alone(program, nodes, &ALONE);
         for quiet in [&at_first as &dyn Fn(_, _) -> _, &alone, &reigns] {
             program.within(STEPS)?;
             match quiet(program, nodes)? {
-                Some(found) if found.is_silence => return found.smallest(program, None).map(Found::Broken),
+                Some(found) if found.is_silence => return found.smallest(program, None).map(JudgeOutcome::Broken),
                 Some(found) if late.is_empty() => late.push(found),
                 _ => {}
             }
         }
     }
     match planned::judge(program)? {
-        Some(found) if late.is_empty() => return found.smallest(program, None).map(Found::Broken),
+        Some(found) if late.is_empty() => return found.smallest(program, None).map(JudgeOutcome::Broken),
         found => late.extend(found),
     }
     for nodes in 2..=4 {
         if let Some(broken) = search(program, nodes)? {
-            return Ok(Found::Broken(broken));
+            return Ok(JudgeOutcome::Broken(broken));
         }
     }
     for nodes in 2..=3 {
         if let Some(found) = alone(program, nodes, &LONG_ALONE)? {
-            return found.smallest(program, None).map(Found::Broken);
+            return found.smallest(program, None).map(JudgeOutcome::Broken);
         }
     }
     late.extend(rivals::judge(program, late.is_empty())?);
@@ -92,37 +92,37 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<Found, Diagn
             && let Ok((other, ())) = smallest(program, 0..FEW, drawn)?
             && other.run.steps.len() < longest
         {
-            return Ok(Found::Broken(other));
+            return Ok(JudgeOutcome::Broken(other));
         }
-        return Ok(Found::Broken(broken));
+        return Ok(JudgeOutcome::Broken(broken));
     }
     // These checks are cheap compared with the random runs.
     for probe in [votes::judge, far::judge] {
         if let Some(broken) = probe(program)? {
-            return Ok(Found::Broken(broken));
+            return Ok(JudgeOutcome::Broken(broken));
         }
     }
     Ok(match smallest(program, seeds, drawn)? {
-        Ok((broken, ())) => Found::Broken(broken),
-        Err(runs) => Found::Kept(runs, rivals::PARTED),
+        Ok((broken, ())) => JudgeOutcome::Broken(broken),
+        Err(runs) => JudgeOutcome::Kept(runs, rivals::PARTED),
     })
 }
 
 /// A failing run, with the information needed to shrink it.
-struct Bad {
+struct FailingRun {
     nodes: usize,
     acts: Vec<Act>,
     /// The nodes that can still communicate after `acts`, for the liveness check.
     heard: Vec<usize>,
-    broken: Broken,
+    broken: FailedClaim,
     /// Whether this is a liveness failure: no leader emerges although one should.
     is_silence: bool,
     /// Whether the run counts voting twice in a term as a violation in itself.
     counts_votes: bool,
 }
 
-impl Bad {
-    fn smallest(self, program: &Program, seed: Option<u64>) -> Result<Broken, Diagnostic> {
+impl FailingRun {
+    fn smallest(self, program: &Program, seed: Option<u64>) -> Result<FailedClaim, Diagnostic> {
         let Self { nodes, acts, heard, broken, counts_votes, .. } = self;
         smaller(acts, broken, |acts| {
             let mut world = World { counts_votes, ..World::new(program, nodes)? };
@@ -152,7 +152,7 @@ fn majorities(nodes: usize) -> impl Iterator<Item = Vec<usize>> {
 
 /// Checks that a leader emerges from the initial state, and after a split vote in which all nodes time out at
 /// once.
-fn at_first(program: &Program, nodes: usize) -> Result<Option<Bad>, Diagnostic> {
+fn at_first(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnostic> {
     for heard in majorities(nodes).collect::<Vec<_>>().into_iter().rev() {
         if let Some(found) = World::new(program, nodes)?.calm(&heard, None)? {
             return Ok(Some(found));
@@ -173,7 +173,7 @@ fn at_first(program: &Program, nodes: usize) -> Result<Option<Bad>, Diagnostic> 
 
 /// Checks that a leader emerges after one node has timed out repeatedly in isolation. `often` lists the
 /// numbers of timeouts to try.
-fn alone(program: &Program, nodes: usize, often: &[usize]) -> Result<Option<Bad>, Diagnostic> {
+fn alone(program: &Program, nodes: usize, often: &[usize]) -> Result<Option<FailingRun>, Diagnostic> {
     let mut last = (0, World::new(program, nodes)?);
     for times in often.iter().copied() {
         let (world, mut found) = woken(last.1.clone(), times)?;
@@ -190,14 +190,14 @@ fn alone(program: &Program, nodes: usize, often: &[usize]) -> Result<Option<Bad>
                 (_, fewer) => (most, found) = (middle, fewer),
             }
         }
-        return Ok(found.map(|found| Bad { acts: Vec::new(), ..found }));
+        return Ok(found.map(|found| FailingRun { acts: Vec::new(), ..found }));
     }
     Ok(None)
 }
 
 /// Lets the first node time out until it has done so `times` times, then checks that every majority can elect
 /// a leader.
-fn woken<'p>(mut world: World<'p>, times: usize) -> Result<(World<'p>, Option<Bad>), Diagnostic> {
+fn woken<'p>(mut world: World<'p>, times: usize) -> Result<(World<'p>, Option<FailingRun>), Diagnostic> {
     while world.acts.len() < times {
         if let Some(wrong) = world.act(Act::Wakes(0))? {
             let bad = world.bad(wrong, &[], None);
@@ -213,7 +213,7 @@ fn woken<'p>(mut world: World<'p>, times: usize) -> Result<(World<'p>, Option<Ba
 }
 
 /// Tests repeated failovers, in which each new leader falls silent.
-fn reigns(program: &Program, nodes: usize) -> Result<Option<Bad>, Diagnostic> {
+fn reigns(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnostic> {
     let mut world = World::new(program, nodes)?;
     for reign in 0..REIGNS {
         let leader = world.leader().map(|(_, leader)| leader);
@@ -230,7 +230,7 @@ fn reigns(program: &Program, nodes: usize) -> Result<Option<Bad>, Diagnostic> {
 }
 
 /// Searches breadth-first for a safety violation among the states reachable when up to two nodes time out.
-fn search(program: &Program, nodes: usize) -> Result<Option<Broken>, Diagnostic> {
+fn search(program: &Program, nodes: usize) -> Result<Option<FailedClaim>, Diagnostic> {
     let first = World { is_told: false, ..World::new(program, nodes)? };
     let mut queue = VecDeque::from([first]);
     let mut known = BTreeSet::new();
@@ -261,7 +261,7 @@ fn search(program: &Program, nodes: usize) -> Result<Option<Broken>, Diagnostic>
 }
 
 /// Replays failing actions with step descriptions enabled, to produce a counterexample for display.
-fn told(program: &Program, nodes: usize, acts: &[Act]) -> Result<Option<Broken>, Diagnostic> {
+fn told(program: &Program, nodes: usize, acts: &[Act]) -> Result<Option<FailedClaim>, Diagnostic> {
     let mut world = World::new(program, nodes)?;
     for act in acts {
         if let Some(wrong) = world.act(*act)? {
@@ -277,8 +277,8 @@ impl World<'_> {
         self.leaders.last_key_value().map(|(term, (node, _))| (*term, *node))
     }
 
-    fn bad(&self, wrong: Wrong, heard: &[usize], seed: Option<u64>) -> Bad {
-        Bad {
+    fn bad(&self, wrong: Violation, heard: &[usize], seed: Option<u64>) -> FailingRun {
+        FailingRun {
             nodes: self.nodes.len(),
             acts: self.acts.clone(),
             heard: heard.to_vec(),
@@ -293,7 +293,7 @@ impl World<'_> {
     ///
     /// These nodes time out in turn, and all messages between them are delivered. All other nodes, including
     /// the old leader, stay silent.
-    fn calm(&mut self, heard: &[usize], seed: Option<u64>) -> Result<Option<Bad>, Diagnostic> {
+    fn calm(&mut self, heard: &[usize], seed: Option<u64>) -> Result<Option<FailingRun>, Diagnostic> {
         let (before, acts) = (self.leader(), self.acts.clone());
         let (start, begin) = (self.mail.len(), self.steps.len());
         let mut first = None;
@@ -370,10 +370,10 @@ impl World<'_> {
             new,
             tries = TRIES * heard.len() - 1
         );
-        let wrong = Wrong { claim: SOMEBODY, why, fault: None };
+        let wrong = Violation { claim: SOMEBODY, why, fault: None };
         let broken = first.map(|world| world.broken(wrong, seed));
         let counts_votes = self.counts_votes;
-        Ok(broken.map(|broken| Bad {
+        Ok(broken.map(|broken| FailingRun {
             nodes,
             acts,
             heard: heard.to_vec(),
@@ -385,7 +385,7 @@ impl World<'_> {
 
     /// Delivers all pending messages addressed to the nodes in `heard`, beginning at message index `start`
     /// and including any replies.
-    fn deliver(&mut self, woken: usize, heard: &[usize], start: usize) -> Result<Option<Wrong>, Diagnostic> {
+    fn deliver(&mut self, woken: usize, heard: &[usize], start: usize) -> Result<Option<Violation>, Diagnostic> {
         let end = self.mail.len() + MAIL;
         let mut place = start;
         while let Some(mail) = self.mail.get(place) {
@@ -401,7 +401,7 @@ impl World<'_> {
                 let why = say!("judge.elector.endless", node = name(woken));
                 self.steps.truncate(ENDLESS);
                 self.acts.clear();
-                return Ok(Some(Wrong { claim: SOMEBODY, why, fault: None }));
+                return Ok(Some(Violation { claim: SOMEBODY, why, fault: None }));
             }
         }
         Ok(None)
@@ -410,7 +410,7 @@ impl World<'_> {
 
 /// Executes a random run in which two or three candidates compete while messages are delayed, lost or
 /// duplicated.
-fn draw(program: &Program, seed: u64, nodes: usize) -> Result<Option<Bad>, Diagnostic> {
+fn draw(program: &Program, seed: u64, nodes: usize) -> Result<Option<FailingRun>, Diagnostic> {
     let mut chance = Chance::new(seed);
     let mut world = World::new(program, nodes)?;
     let rivals = 2 + chance.below(2);

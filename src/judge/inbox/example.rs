@@ -5,7 +5,7 @@
 use lightcone_interpreter::{Diagnostic, Program};
 use lightcone_words::translated;
 
-use super::{Act, World, Wrong};
+use super::{Act, World, Violation};
 use crate::{Example, Kind, Partition, Run, SATELLITES};
 
 /// The opening of the example run. During the partition, Vega's message reaches only Lyra. Afterwards Lyra's
@@ -36,7 +36,7 @@ pub(super) fn play(program: &Program) -> Result<Example, Diagnostic> {
     Ok(Ok(Run { partition: Some(Box::new(Partition { nodes: vec![2, 3], from: 0, to: 2 })), ..world.run() }))
 }
 
-fn act(world: &mut World<'_>) -> Result<Option<Wrong>, Diagnostic> {
+fn act(world: &mut World<'_>) -> Result<Option<Violation>, Diagnostic> {
     for act in FIRST {
         if let Some(wrong) = world.act(act)? {
             return Ok(Some(wrong));

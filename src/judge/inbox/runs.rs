@@ -12,7 +12,7 @@ use lightcone_words::say;
 use super::{Act, World};
 use crate::chance::Chance;
 use crate::shrink::{Played, smaller, smallest};
-use crate::{Broken, FULL, Found, Kind, STEPS};
+use crate::{FailedClaim, FULL, JudgeOutcome, Kind, STEPS};
 
 /// Bounds of the exhaustive search, as (nodes, maximum messages, maximum actions).
 const SMALL: [(usize, usize, usize); 2] = [(2, 3, 7), (3, 3, 6)];
@@ -35,7 +35,7 @@ const CROWD: usize = NODES + 1;
 /// Parameters of long random runs, as (number of messages, n), where every nth seed gives a long run.
 const LONG: (usize, u64) = (30, 20);
 
-pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<Found, Diagnostic> {
+pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<JudgeOutcome, Diagnostic> {
     // Search both cluster sizes in one queue, so that the shortest counterexample overall is found first.
     let mut queue: VecDeque<World<'_>> = VecDeque::new();
     for (nodes, ..) in SMALL {
@@ -48,12 +48,12 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<Found, Diagn
         for act in next(&world, notes) {
             let mut next = world.clone();
             if let Some(wrong) = next.act(act)? {
-                return Ok(Found::Broken(next.broken(wrong, None)));
+                return Ok(JudgeOutcome::Broken(next.broken(wrong, None)));
             }
             if next.missing().is_empty()
                 && let Some(wrong) = next.end()
             {
-                return Ok(Found::Broken(next.broken(wrong, None)));
+                return Ok(JudgeOutcome::Broken(next.broken(wrong, None)));
             }
             if next.acts.len() < longest && known.insert(next.key()) {
                 queue.push_back(next);
@@ -61,23 +61,23 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<Found, Diagn
         }
     }
     if let Some(broken) = one_by_one(World::new(program, 2)?, MANY, STEPS / 4)? {
-        return Ok(Found::Broken(broken));
+        return Ok(JudgeOutcome::Broken(broken));
     }
     for notes in (4..=MISSED).step_by(3) {
         if let Some(broken) = ahead(program, notes)? {
-            return Ok(Found::Broken(broken));
+            return Ok(JudgeOutcome::Broken(broken));
         }
     }
     for (acts, nodes) in planned() {
         if let Some((acts, broken)) = play(program, &acts, nodes, None)? {
             let (_, broken) = smaller(acts, broken, |acts| play(program, acts, nodes, None))?;
-            return Ok(Found::Broken(broken));
+            return Ok(JudgeOutcome::Broken(broken));
         }
     }
     let far = if program.changes_self("Inbox::rule") { far_with_memory } else { far };
     for notes in FULL {
         match far(program, notes) {
-            Ok(Some(broken)) => return Ok(Found::Broken(broken)),
+            Ok(Some(broken)) => return Ok(JudgeOutcome::Broken(broken)),
             Ok(None) => {}
             // The rule may be correct, but the interpreter cannot run it to completion.
             Err(fault) if fault.when.is_limit() => break,
@@ -106,9 +106,9 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<Found, Diagn
                 })
                 .collect();
             let fewer = play(program, &renamed, named.len().max(2), seed)?;
-            Ok(Found::Broken(fewer.map_or(broken, |(_, fewer)| fewer)))
+            Ok(JudgeOutcome::Broken(fewer.map_or(broken, |(_, fewer)| fewer)))
         }
-        Err(runs) => Ok(Found::Kept(runs, CROWD)),
+        Err(runs) => Ok(JudgeOutcome::Kept(runs, CROWD)),
     }
 }
 
@@ -116,7 +116,7 @@ pub(super) fn judge(program: &Program, seeds: Range<u64>) -> Result<Found, Diagn
 ///
 /// Earlier messages can be skipped for a rule that takes `&self`: a correct rule delivers them all, which
 /// changes only `delivered`.
-fn far(program: &Program, notes: u64) -> Result<Option<Broken>, Diagnostic> {
+fn far(program: &Program, notes: u64) -> Result<Option<FailedClaim>, Diagnostic> {
     let after = |nodes, notes| World::new(program, nodes).map(|world| world.begin(notes));
     let mut found = one_by_one(after(2, notes - 3)?, notes + 2, STEPS)?;
     if found.is_none() {
@@ -133,12 +133,12 @@ fn far(program: &Program, notes: u64) -> Result<Option<Broken>, Diagnostic> {
         let overtaken = [Act::Arrives(1, 2), Act::Arrives(0, 2), Act::Arrives(1, 0)];
         found = after(3, notes - 1)?.all(&[answered, overtaken].concat())?.err();
     }
-    Ok(found.map(|broken| Broken { why: say!("judge.causal.starts-late", why = broken.why), ..broken }))
+    Ok(found.map(|broken| FailedClaim { why: say!("judge.causal.starts-late", why = broken.why), ..broken }))
 }
 
 /// Tests counter overflow for a rule that takes `&mut self` and must therefore see every message. This is
 /// done only for 16-bit overflow, and only if the rule fails the quicker `far` test.
-fn far_with_memory(program: &Program, notes: u64) -> Result<Option<Broken>, Diagnostic> {
+fn far_with_memory(program: &Program, notes: u64) -> Result<Option<FailedClaim>, Diagnostic> {
     if notes > FULL[1] || far(program, notes)?.is_none() {
         return Ok(None);
     }
@@ -150,7 +150,7 @@ fn far_with_memory(program: &Program, notes: u64) -> Result<Option<Broken>, Diag
 
 /// Tests a long stream of messages from one node to another. At each position, also tests swapping two
 /// messages and duplicating one.
-fn one_by_one(mut world: World<'_>, notes: u64, steps: u64) -> Result<Option<Broken>, Diagnostic> {
+fn one_by_one(mut world: World<'_>, notes: u64, steps: u64) -> Result<Option<FailedClaim>, Diagnostic> {
     let program = world.program;
     let mut last = world.clone();
     let most = program.spent() + steps;
@@ -172,7 +172,7 @@ fn one_by_one(mut world: World<'_>, notes: u64, steps: u64) -> Result<Option<Bro
 }
 
 /// Tests a run in which the last of `notes` messages arrives first.
-fn ahead(program: &Program, notes: usize) -> Result<Option<Broken>, Diagnostic> {
+fn ahead(program: &Program, notes: usize) -> Result<Option<FailedClaim>, Diagnostic> {
     let mut world = World::new(program, 2)?;
     for id in 0..notes {
         world.act(Act::Writes(id, 0))?;
@@ -218,9 +218,9 @@ fn planned() -> [(Vec<Act>, usize); 3] {
 /// early. Each message that need not be buffered saves an event.
 fn in_order(
     mut acts: Vec<Act>,
-    mut broken: Broken,
-    play: impl Fn(&[Act]) -> Result<Played<Act, Broken>, Diagnostic>,
-) -> Result<(Vec<Act>, Broken), Diagnostic> {
+    mut broken: FailedClaim,
+    play: impl Fn(&[Act]) -> Result<Played<Act, FailedClaim>, Diagnostic>,
+) -> Result<(Vec<Act>, FailedClaim), Diagnostic> {
     let arrivals: Vec<Act> = acts.iter().copied().filter(|act| matches!(act, Act::Arrives(..))).collect();
     for ahead in std::iter::once(None).chain(arrivals.into_iter().map(Some)) {
         let mut ordered: Vec<Act> = acts.iter().copied().filter(|act| Some(*act) != ahead).collect();
@@ -299,7 +299,7 @@ fn play(
     acts: &[Act],
     nodes: usize,
     seed: Option<u64>,
-) -> Result<Played<Act, Broken>, Diagnostic> {
+) -> Result<Played<Act, FailedClaim>, Diagnostic> {
     let mut world = World::new(program, nodes)?;
     let mut acts = acts.to_vec();
     let mut place = 0;

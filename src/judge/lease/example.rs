@@ -7,7 +7,7 @@
 use lightcone_interpreter::{Diagnostic, Program, Value};
 use lightcone_words::{say, translated};
 
-use super::{CLIENTS, LEASES, Look, decision};
+use super::{CLIENTS, LEASES, LeaseCheck, decision};
 use crate::{Example, Kind, Run, Step};
 
 /// Index of Alice's lane in the diagram, followed by those of the other nodes.
@@ -35,7 +35,7 @@ pub(super) fn play(program: &Program) -> Result<Example, Diagnostic> {
 
 /// Returns the step in which a client checks its lease, `used` milliseconds after requesting it.
 fn look(program: &Program, node: usize, used: u64) -> Result<Step, Diagnostic> {
-    let look = Look { asked: 5_000, granted: 5_020, lease: LEASES[0], now: 5_000 + used, before: 0 };
+    let look = LeaseCheck { asked: 5_000, granted: 5_020, lease: LEASES[0], now: 5_000 + used, before: 0 };
     let mut client = look.client(program)?;
     let stamp = match program.call("Client::may_write", Some(&mut client), &mut [Value::Int(look.now.into())])
     {

@@ -6,7 +6,7 @@ use std::cell::OnceCell;
 use lightcone_exercises::sandbox::{Entry, LIE, NodeView, own_part};
 use lightcone_exercises::workload::{Api, appended};
 use lightcone_interpreter::{
-    Diagnostic, Fields, Outlined, Program, Recorder, Shape, Spot, Value, When, run_tests,
+    Diagnostic, Fields, FunctionOutline, Program, Recorder, Shape, SourcePos, Value, DiagnosticKind, run_tests,
 };
 use lightcone_words::say;
 
@@ -24,12 +24,12 @@ pub(super) struct Function {
     /// The first and last source lines of the function.
     pub(super) lines: (u32, u32),
     /// For a check, its optional parameters after `nodes`, in declaration order.
-    facts: [Option<Fact>; FACTS],
+    facts: [Option<CheckParameter>; FACTS],
 }
 
 /// An optional per-node parameter of a check: clock skews, which nodes are up, or which are honest.
 #[derive(Clone, Copy, PartialEq)]
-enum Fact {
+enum CheckParameter {
     Skews,
     Up,
     Honest,
@@ -38,7 +38,7 @@ enum Fact {
 /// Number of variants of `Fact`.
 const FACTS: usize = 3;
 
-impl Fact {
+impl CheckParameter {
     /// Recognises an optional parameter of a check. Any `&[i64]` is the clock skews; `up` and `honest` are
     /// recognised by name.
     fn of(name: &str, ty: &str) -> Option<Self> {
@@ -63,9 +63,9 @@ impl Function {
     /// Builds the optional arguments that a check takes after `nodes`, each a list with one entry per node.
     pub(super) fn facts(self, views: &[NodeView]) -> impl Iterator<Item = Value> {
         let value = |fact, view: &NodeView| match fact {
-            Fact::Skews => Value::Int(view.skew.into()),
-            Fact::Up => Value::Bool(view.is_up),
-            Fact::Honest => Value::Bool(view.is_honest),
+            CheckParameter::Skews => Value::Int(view.skew.into()),
+            CheckParameter::Up => Value::Bool(view.is_up),
+            CheckParameter::Honest => Value::Bool(view.is_honest),
         };
         self.facts
             .into_iter()
@@ -89,7 +89,7 @@ pub(super) struct Protocol {
     pub(super) functions: Vec<Function>,
     /// The position of `fn lie`, if defined, or an error in its definition. The error is reported only if the
     /// program has traitors.
-    pub(super) lie: Result<Option<Spot>, Diagnostic>,
+    pub(super) lie: Result<Option<SourcePos>, Diagnostic>,
     pub(super) graph: CallGraph,
     pub(super) cache: Cache,
     /// The cached result of [`Protocol::tests`].
@@ -132,7 +132,7 @@ impl Protocol {
         let api = Api::of(text);
         let names = if api.is_some() { say!("sandbox.workload.help") } else { say!("sandbox.net.help") };
         let program = Program::read(&with_net(text)).map_err(|fault| match fault.at.line > lines {
-            true => Diagnostic { at: Spot::default(), help: names.to_owned(), ..fault },
+            true => Diagnostic { at: SourcePos::default(), help: names.to_owned(), ..fault },
             false => fault,
         })?;
         let outline = program.outline();
@@ -148,7 +148,7 @@ impl Protocol {
             let is_check = !signature.contains("self");
             let facts = |path: &str| if is_check { facts_of(&outline, path, text) } else { [None; FACTS] };
             let demanded = |path: &str| {
-                let further: String = facts(path).into_iter().flatten().map(Fact::parameter).collect();
+                let further: String = facts(path).into_iter().flatten().map(CheckParameter::parameter).collect();
                 let signature = signature.replace(')', &format!("{further})"));
                 match path.starts_with("Node") {
                     true => program.demand(&format!("{TYPES} impl Node {{ {signature} {{}} }} {calls}")),
@@ -182,12 +182,12 @@ impl Protocol {
         let (node, message) = (program.shape("Node")?, program.shape("Message")?);
         if !matches!((&node, &message), (Shape::Fields(_), Shape::Enum(_))) {
             let (what, help) = (say!("sandbox.kinds").to_owned(), String::new());
-            return Err(Diagnostic { at: Spot::default(), when: When::Reading, what, help });
+            return Err(Diagnostic { at: SourcePos::default(), when: DiagnosticKind::Reading, what, help });
         }
         let (fresh, mut bytes) = (program.make_default("Node")?, Vec::new());
         if encode(&fresh, &node, &mut bytes).is_none() {
             let (what, help) = (say!("sandbox.default", most = MAX_BYTES), String::new());
-            return Err(Diagnostic { at: Spot::default(), when: When::Reading, what, help });
+            return Err(Diagnostic { at: SourcePos::default(), when: DiagnosticKind::Reading, what, help });
         }
         Ok(Self {
             cache: Cache::new(&node),
@@ -252,12 +252,12 @@ fn paths(functions: &[Function]) -> Vec<&'static str> {
 
 /// Identifies the parameters after `nodes` of the check at `path`. Unrecognised or duplicate parameters give
 /// `None`.
-fn facts_of(outline: &[Outlined], path: &str, text: &str) -> [Option<Fact>; FACTS] {
+fn facts_of(outline: &[FunctionOutline], path: &str, text: &str) -> [Option<CheckParameter>; FACTS] {
     let mut facts = [None; FACTS];
     let Some(check) = outline.iter().find(|it| it.path == path) else { return facts };
     let names = parameter_names(text, check);
     for (place, ty) in check.params.iter().skip(1).take(FACTS).enumerate() {
-        let fact = Fact::of(names.get(place + 1).map_or("", String::as_str), ty);
+        let fact = CheckParameter::of(names.get(place + 1).map_or("", String::as_str), ty);
         facts[place] = fact.filter(|_| !facts.contains(&fact));
     }
     facts
@@ -265,7 +265,7 @@ fn facts_of(outline: &[Outlined], path: &str, text: &str) -> [Option<Fact>; FACT
 
 /// Extracts a function's parameter names from the source, by taking the word before each single colon after
 /// its name.
-fn parameter_names(text: &str, function: &Outlined) -> Vec<String> {
+fn parameter_names(text: &str, function: &FunctionOutline) -> Vec<String> {
     let lines = text.lines().skip((function.at.line as usize).saturating_sub(1));
     let mut code: String = lines.flat_map(|line| [line.split("//").next().unwrap_or(line), " "]).collect();
     code = code

@@ -3,7 +3,7 @@
 //! An unused function that looks like a check or a handler is an error. Other dead code is only a warning, so
 //! the program still runs.
 
-use lightcone_interpreter::{Diagnostic, Outcome, Outlined, Spot, Tested, When};
+use lightcone_interpreter::{Diagnostic, Outcome, FunctionOutline, SourcePos, Tested, DiagnosticKind};
 use lightcone_words::say;
 
 /// Names of the check functions that the simulator calls.
@@ -18,13 +18,13 @@ const PLAIN_EVENTS: usize = 4;
 
 /// The call graph of a learner's program, including the appended `Net` code.
 pub(super) struct CallGraph {
-    functions: Vec<Outlined>,
+    functions: Vec<FunctionOutline>,
     /// Number of source lines written by the learner, excluding the appended `Net` code.
     lines: u32,
 }
 
 impl CallGraph {
-    pub(super) fn new(functions: Vec<Outlined>, lines: u32) -> Self {
+    pub(super) fn new(functions: Vec<FunctionOutline>, lines: u32) -> Self {
         Self { functions, lines }
     }
 
@@ -42,7 +42,7 @@ impl CallGraph {
     }
 
     /// Returns the functions at `paths` and all functions that they call, transitively.
-    fn reachable(&self, paths: &[&str]) -> Vec<&Outlined> {
+    fn reachable(&self, paths: &[&str]) -> Vec<&FunctionOutline> {
         let is_root = |index: &usize| paths.contains(&self.functions[*index].path.as_str());
         let mut found: Vec<usize> = (0..self.functions.len()).filter(is_root).collect();
         let mut next = 0;
@@ -65,14 +65,14 @@ impl CallGraph {
 
     /// Returns the learner's functions that are unreachable from `entries`, omitting those called by other
     /// dead functions.
-    fn dead(&self, entries: &[&str]) -> Vec<&Outlined> {
+    fn dead(&self, entries: &[&str]) -> Vec<&FunctionOutline> {
         let live = self.reachable(entries);
         // The interpreter calls these trait methods implicitly.
-        let is_of_trait = |it: &Outlined| matches!(&*it.name, "default" | "cmp" | "partial_cmp" | "fmt");
-        let is_dead = |it: &&Outlined| {
+        let is_of_trait = |it: &FunctionOutline| matches!(&*it.name, "default" | "cmp" | "partial_cmp" | "fmt");
+        let is_dead = |it: &&FunctionOutline| {
             it.at.line <= self.lines && !is_of_trait(it) && live.iter().all(|live| live.path != it.path)
         };
-        let has_caller = |it: &Outlined| {
+        let has_caller = |it: &FunctionOutline| {
             let mut callers = self.functions.iter().filter(|caller| caller.path != it.path);
             callers.any(|caller| caller.calls.iter().any(|callee| self.functions[*callee].path == it.path))
         };
@@ -87,7 +87,7 @@ impl CallGraph {
     pub(super) fn refusal(&self, entries: &[&str], text: &str) -> Option<Diagnostic> {
         let lacks_timer = self.lacks_timer_handler(entries);
         let is_meant_to_run =
-            |it: &&Outlined| it.name != "main" && !it.name.starts_with('_') && !is_called_in(text, it);
+            |it: &&FunctionOutline| it.name != "main" && !it.name.starts_with('_') && !is_called_in(text, it);
         self.dead(entries).into_iter().filter(is_meant_to_run).find_map(|it| {
             let name = &it.name;
             if is_handler(it, lacks_timer) {
@@ -135,7 +135,7 @@ impl CallGraph {
             }
         }
         let sets_timer =
-            |it: &&Outlined| it.calls.iter().any(|callee| self.functions[*callee].path == "Net::timer");
+            |it: &&FunctionOutline| it.calls.iter().any(|callee| self.functions[*callee].path == "Net::timer");
         if self.lacks_timer_handler(entries)
             && let Some(it) = self.reachable(entries).into_iter().find(sets_timer)
         {
@@ -159,11 +159,11 @@ pub(super) fn of_test(Tested { name, outcome, .. }: Tested, text: &str) -> Optio
     };
     // A panic inside `Net` has no line in the learner's source.
     let is_in_text = fault.at.line as usize <= text.lines().count();
-    Some((at(if is_in_text { fault.at } else { Spot::default() }, what, ""), has_failed))
+    Some((at(if is_in_text { fault.at } else { SourcePos::default() }, what, ""), has_failed))
 }
 
-fn at(at: Spot, what: String, help: &str) -> Diagnostic {
-    Diagnostic { at, when: When::Reading, what, help: help.to_owned() }
+fn at(at: SourcePos, what: String, help: &str) -> Diagnostic {
+    Diagnostic { at, when: DiagnosticKind::Reading, what, help: help.to_owned() }
 }
 
 /// Converts a name to lower case and removes its underscores.
@@ -171,13 +171,13 @@ fn plain(name: &str) -> String {
     name.to_ascii_lowercase().replace('_', "")
 }
 
-fn takes_net(function: &Outlined) -> bool {
+fn takes_net(function: &FunctionOutline) -> bool {
     function.params.iter().any(|ty| ty.trim_start_matches("&mut").trim_start_matches('&').trim() == "Net")
 }
 
 /// Returns whether a function looks like a handler: it is named after an event, or could be the missing timer
 /// handler.
-fn is_handler(function: &Outlined, lacks_timer: bool) -> bool {
+fn is_handler(function: &FunctionOutline, lacks_timer: bool) -> bool {
     let name = plain(&function.name);
     let event = ["on", "handle"].iter().find_map(|prefix| name.strip_prefix(prefix));
     let is_named_so =
@@ -190,7 +190,7 @@ fn is_handler(function: &Outlined, lacks_timer: bool) -> bool {
 
 /// Searches the source text for a call to `function`. This finds calls that the call graph lacks, such as
 /// those in tests or comments.
-fn is_called_in(text: &str, function: &Outlined) -> bool {
+fn is_called_in(text: &str, function: &FunctionOutline) -> bool {
     let is_letter = |c: char| c.is_alphanumeric() || c == '_';
     text.match_indices(&function.name).any(|(at, name)| {
         let (before, after) = (&text[..at], &text[at + name.len()..]);

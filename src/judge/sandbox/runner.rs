@@ -3,7 +3,7 @@
 use lightcone_exercises::sandbox::{
     Bytes, Call, Effect, EffectKind, Entry, HandlerCall, Input, NodeView, Outcome,
 };
-use lightcone_interpreter::{Diagnostic, Program, Region, Spot, Traced, Value};
+use lightcone_interpreter::{Diagnostic, Program, Region, SourcePos, Traced, Value};
 use lightcone_words::say;
 
 use super::codec::{MAX_BYTES, decode, encode};
@@ -91,7 +91,7 @@ impl<'a> Runner<'a> {
         // A failure may have left the node partially moved.
         let is_valid = |state: &Bytes| done.is_ok() || decode(&state[1..], &protocol.node).is_some();
         self.outcome.state = protocol.state_of(node).filter(is_valid);
-        let (sites, first) = (done?, Spot { line: function.lines.0, column: 1 });
+        let (sites, first) = (done?, SourcePos { line: function.lines.0, column: 1 });
         let state = self.outcome.state.clone().ok_or_else(|| protocol.too_large(node, first))?;
         if state != call.state
             && let Some(disk) = protocol.disk_of(node).filter(|disk| disk_before.as_ref() != Some(disk))
@@ -135,7 +135,7 @@ impl<'a> Runner<'a> {
         function: Function,
         args: &mut [Value],
         bytes: usize,
-    ) -> Result<Vec<Spot>, Diagnostic> {
+    ) -> Result<Vec<SourcePos>, Diagnostic> {
         let Traced { done, steps, printed, calls, entered } =
             self.program.call_traced(function.path, args, self.protocol.lines);
         self.entered = entered;
@@ -145,9 +145,9 @@ impl<'a> Runner<'a> {
             self.add(0, EffectKind::Print(harmless(&line, MAX_SENTENCE)));
         }
         done.map_err(|fault| match fault.at.line {
-            0 => Diagnostic { at: Spot { line: function.lines.0, column: 1 }, ..fault },
+            0 => Diagnostic { at: SourcePos { line: function.lines.0, column: 1 }, ..fault },
             line if line > self.protocol.lines => {
-                Diagnostic { at: calls.last().map_or_else(Spot::default, |(_, at)| *at), ..fault }
+                Diagnostic { at: calls.last().map_or_else(SourcePos::default, |(_, at)| *at), ..fault }
             }
             _ => fault,
         })?;
@@ -155,7 +155,7 @@ impl<'a> Runner<'a> {
     }
 
     /// Records the effects of an interpreted `NetCommand`, whose variants are identified by index.
-    fn command(&mut self, command: &Value, at: Spot) -> Result<(), Diagnostic> {
+    fn command(&mut self, command: &Value, at: SourcePos) -> Result<(), Diagnostic> {
         let Value::Variant(tag, parts) = command else { return Ok(()) };
         match (tag, &parts[..]) {
             (0, [receivers, message]) => {
@@ -218,7 +218,7 @@ impl Protocol {
         encode(&node.parts()[place], shape, &mut state).map(|()| state)
     }
 
-    fn too_large(&self, node: &Value, at: Spot) -> Diagnostic {
+    fn too_large(&self, node: &Value, at: SourcePos) -> Diagnostic {
         let largest = node.parts().iter().zip(self.fields()).max_by_key(|(value, _)| value.weight());
         let field = largest.map_or("", |(_, (name, _))| name);
         exceeded(at, say!("sandbox.state", most = MAX_BYTES, field), say!("sandbox.state.help"))

@@ -4,7 +4,7 @@
 //! the second instance's messages are rewritten by `fn lie`.
 
 use lightcone_exercises::sandbox::{LIE, Traitor};
-use lightcone_interpreter::{Diagnostic, Program, Shape, Spot, Traced, Value, When};
+use lightcone_interpreter::{Diagnostic, Program, Shape, SourcePos, Traced, Value, DiagnosticKind};
 use lightcone_words::say;
 
 use super::protocol::Protocol;
@@ -18,7 +18,7 @@ const SEND: u16 = 0;
 
 /// Returns the position of the program's `fn lie`, if it has one. Fails if the function is misplaced or has
 /// the wrong signature.
-pub(super) fn find_lie(program: &Program, graph: &CallGraph) -> Result<Option<Spot>, Diagnostic> {
+pub(super) fn find_lie(program: &Program, graph: &CallGraph) -> Result<Option<SourcePos>, Diagnostic> {
     let Some((at, _)) = program.function(LIE) else {
         let misplaced = program.function("Node::lie").filter(|_| !graph.is_called("Node::lie"));
         let help = || say!("sandbox.lie.misplaced.help", signature = SIGNATURE);
@@ -62,7 +62,7 @@ impl Runner<'_> {
         Ok(Some(Value::Variant(SEND, vec![Value::List(receivers), message])))
     }
 
-    fn lied(&mut self, message: &Value, at: Spot) -> Result<Value, Diagnostic> {
+    fn lied(&mut self, message: &Value, at: SourcePos) -> Result<Value, Diagnostic> {
         let Traced { done, steps, entered, .. } =
             self.program.call_traced(LIE, &mut [message.clone()], self.protocol.lines);
         self.outcome.lie_steps += u64::from(steps);
@@ -79,6 +79,6 @@ impl Protocol {
     }
 }
 
-fn finding(at: Spot, what: &str, help: String) -> Diagnostic {
-    Diagnostic { at, when: When::Reading, what: what.to_owned(), help }
+fn finding(at: SourcePos, what: &str, help: String) -> Diagnostic {
+    Diagnostic { at, when: DiagnosticKind::Reading, what: what.to_owned(), help }
 }

@@ -14,7 +14,7 @@ const DECISION: char = 'd';
 
 /// A participant's persistent state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-struct Notes {
+struct PersistentState {
     vote: Option<bool>,
     decided: Option<bool>,
     keeper: Keeper<bool>,
@@ -28,7 +28,7 @@ pub struct Participant {
     can: bool,
     doubt: Doubt,
     patience: Duration,
-    notes: Notes,
+    notes: PersistentState,
     /// The promises collected for the current term, each with the value that its sender had accepted.
     votes: Round<Option<(Version, bool)>>,
     kept: Round<()>,
@@ -55,7 +55,7 @@ impl Participant {
         doubt: Doubt,
         patience: Duration,
     ) -> Self {
-        let notes = Notes::default();
+        let notes = PersistentState::default();
         let (votes, kept) = (Round::new(0, usize::MAX), Round::new(0, usize::MAX));
         let coordinator = Some(coordinator);
         Self {
@@ -102,8 +102,8 @@ impl Participant {
     }
 
     /// Persists any state changes, and only then sends the outgoing messages in `says`.
-    fn end_turn(&mut self, before: &Notes, says: &[(NodeId, Say)], cx: &mut Context<'_>) {
-        let is_doubtful = |notes: &Notes| notes.vote == Some(true) && notes.decided.is_none();
+    fn end_turn(&mut self, before: &PersistentState, says: &[(NodeId, Say)], cx: &mut Context<'_>) {
+        let is_doubtful = |notes: &PersistentState| notes.vote == Some(true) && notes.decided.is_none();
         if self.notes != *before {
             cx.persist("notes", &self.notes);
         }

@@ -17,7 +17,7 @@ const REST: Duration = Duration::secs(2);
 
 /// A state transition of a circuit breaker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Sign {
+pub(super) enum Transition {
     Opens,
     Closes,
 }
@@ -55,7 +55,7 @@ impl Breaker {
 
     /// Records a request's success or failure. Returns the transition if the breaker left or entered the
     /// closed state.
-    pub(super) fn learn(&mut self, is_good: bool, now: MonotonicReading) -> Option<Sign> {
+    pub(super) fn learn(&mut self, is_good: bool, now: MonotonicReading) -> Option<Transition> {
         let was_closed = matches!(self, Self::Closed { .. });
         *self = match (*self, is_good) {
             (_, true) => Self::NEW,
@@ -67,8 +67,8 @@ impl Breaker {
             (Self::Closed { .. } | Self::Trying, false) => Self::Open { since: now },
         };
         match (was_closed, matches!(self, Self::Closed { .. })) {
-            (true, false) => Some(Sign::Opens),
-            (false, true) => Some(Sign::Closes),
+            (true, false) => Some(Transition::Opens),
+            (false, true) => Some(Transition::Closes),
             (true, true) | (false, false) => None,
         }
     }
@@ -89,7 +89,7 @@ mod tests {
         assert_eq!(breaker.learn(false, at(2)), None);
         assert_eq!(breaker.learn(true, at(3)), None, "a good end starts the count anew");
         let signs = [4, 5, 6].map(|millis| breaker.learn(false, at(millis)));
-        assert_eq!(signs, [None, None, Some(Sign::Opens)]);
+        assert_eq!(signs, [None, None, Some(Transition::Opens)]);
         assert!(!breaker.lets_pass(at(6)) && !breaker.lets_pass(at(2_005)));
         assert_eq!(breaker.learn(false, at(1_000)), None, "one that passed before does not prolong it");
         assert!(breaker.lets_pass(at(2_006)));
@@ -98,7 +98,7 @@ mod tests {
         assert_eq!(breaker.learn(false, at(9_000)), None);
         assert!(!breaker.lets_pass(at(10_999)) && breaker.lets_pass(at(11_000)), "it is open again");
         breaker.pass();
-        assert_eq!(breaker.learn(true, at(11_100)), Some(Sign::Closes));
+        assert_eq!(breaker.learn(true, at(11_100)), Some(Transition::Closes));
         assert_eq!(breaker, Breaker::NEW);
     }
 }

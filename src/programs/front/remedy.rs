@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use super::Plan;
 use super::breaker::Breaker;
-pub(super) use super::breaker::Sign;
+pub(super) use super::breaker::Transition;
 use super::bulkhead::Bulkhead;
 use super::rate_limit::RateLimit;
 use super::{backpressure, shedding};
@@ -84,7 +84,7 @@ impl Guards {
 
     /// Records whether a request to `backend` succeeded. Returns its circuit breaker's transition, if any,
     /// provided that breakers are enabled.
-    pub(super) fn learn(&mut self, backend: usize, is_good: bool, now: MonotonicReading) -> Option<Sign> {
+    pub(super) fn learn(&mut self, backend: usize, is_good: bool, now: MonotonicReading) -> Option<Transition> {
         let sign = self.breakers[backend].learn(is_good, now);
         sign.filter(|_| self.remedy == Remedy::Breaker)
     }

@@ -26,7 +26,7 @@ pub enum Clock {
 
 /// A station's clock readings when it requested the lease. It measures the lease from that moment.
 #[derive(Clone, Copy, Debug, Serialize)]
-struct Asked {
+struct LeaseStart {
     monotonic: MonotonicReading,
     wall: WallReading,
 }
@@ -51,7 +51,7 @@ pub struct Station {
     /// The requests whose fencing tokens the storage node checks.
     tokens: Tokens,
     clock: Clock,
-    asked: Option<Asked>,
+    asked: Option<LeaseStart>,
     token: Option<u32>,
     job: Option<Job>,
     /// Whether the station will request a new lease after a rejection. It retries only once.
@@ -101,7 +101,7 @@ impl Station {
     }
 
     fn borrow(&mut self, cx: &mut Context<'_>) {
-        let now = || Asked { monotonic: cx.monotonic(), wall: cx.wall() };
+        let now = || LeaseStart { monotonic: cx.monotonic(), wall: cx.wall() };
         self.asked = (self.clock != Clock::None).then(now);
         cx.send(self.lock, "borrow", &Word::Borrow);
     }

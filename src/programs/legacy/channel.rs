@@ -77,14 +77,14 @@ pub struct Plan {
 
 /// One endpoint of the channel between the commander and the thruster.
 #[derive(Clone, Debug, Serialize)]
-struct End {
+struct Endpoint {
     other: NodeId,
     channel: Channel,
     /// The numbers of forged and of replayed messages rejected since the node last started.
     refused: (u32, u32),
 }
 
-impl End {
+impl Endpoint {
     fn new(guard: Guard, secret: &[u8; 32], own: NodeId, other: NodeId) -> Self {
         Self { other, channel: Channel::new(guard, secret, own, other), refused: (0, 0) }
     }
@@ -131,7 +131,7 @@ impl End {
 #[derive(Clone, Debug, Serialize)]
 pub struct Commander {
     plan: Plan,
-    end: End,
+    end: Endpoint,
     /// The number of commands sent, which is also persisted.
     given: u32,
     /// The number of acknowledgements received.
@@ -141,7 +141,7 @@ pub struct Commander {
 impl Commander {
     /// Creates a commander for the thruster at the node `other`.
     pub fn new(plan: Plan, guard: Guard, secret: &[u8; 32], own: NodeId, other: NodeId) -> Self {
-        Self { plan, end: End::new(guard, secret, own, other), given: 0, confirmed: 0 }
+        Self { plan, end: Endpoint::new(guard, secret, own, other), given: 0, confirmed: 0 }
     }
 }
 
@@ -184,7 +184,7 @@ impl Program for Commander {
 /// A node that executes and acknowledges burn commands.
 #[derive(Clone, Debug, Serialize)]
 pub struct Thruster {
-    end: End,
+    end: Endpoint,
     /// The total burn time in milliseconds, which is also persisted.
     burnt_millis: u64,
 }
@@ -192,7 +192,7 @@ pub struct Thruster {
 impl Thruster {
     /// Creates a thruster that takes commands from the node `other`.
     pub fn new(guard: Guard, secret: &[u8; 32], own: NodeId, other: NodeId) -> Self {
-        Self { end: End::new(guard, secret, own, other), burnt_millis: 0 }
+        Self { end: Endpoint::new(guard, secret, own, other), burnt_millis: 0 }
     }
 }
 

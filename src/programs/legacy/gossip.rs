@@ -60,7 +60,7 @@ pub struct Note {
 
 /// The two logical clocks of a satellite.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-struct Logical {
+struct LogicalClocks {
     lamport: Lamport,
     vector: Vector,
 }
@@ -74,7 +74,7 @@ pub struct Stamps {
     pub vector: VectorStamp,
 }
 
-impl Logical {
+impl LogicalClocks {
     fn tick(&mut self) -> Stamps {
         Stamps { lamport: self.lamport.tick(), vector: self.vector.tick().clone() }
     }
@@ -111,7 +111,7 @@ pub struct Habits {
 pub struct Gossiper {
     habits: Habits,
     me: NodeId,
-    clocks: Logical,
+    clocks: LogicalClocks,
     /// The known observations of each satellite, in the order in which they were made.
     notes: Vec<Vec<Note>>,
 }
@@ -124,7 +124,7 @@ impl Gossiper {
 
     /// Creates a satellite with no observations.
     pub fn new(me: NodeId, habits: Habits) -> Self {
-        let clocks = Logical { lamport: Lamport::default(), vector: Vector::new(me, habits.nodes.into()) };
+        let clocks = LogicalClocks { lamport: Lamport::default(), vector: Vector::new(me, habits.nodes.into()) };
         Self { habits, me, clocks, notes: vec![Vec::new(); habits.nodes.into()] }
     }
 

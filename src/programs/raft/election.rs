@@ -16,7 +16,7 @@ const NEVER: Duration = Duration::secs(3_600);
 
 /// The term and index of a log's last entry. The greater tuple belongs to the more "up-to-date" log in Raft's
 /// sense.
-type Last = (u32, u32);
+type LastEntry = (u32, u32);
 
 impl Server {
     pub(super) fn election_timeout(&self, cx: &mut Context<'_>) -> Duration {
@@ -73,7 +73,7 @@ impl Server {
 
     /// Returns whether a candidate's log is at least as up-to-date as this server's (the election
     /// restriction, §5.4.1 of the Raft paper).
-    fn is_up_to_date(&self, candidate: Last) -> bool {
+    fn is_up_to_date(&self, candidate: LastEntry) -> bool {
         match self.config.bug {
             Some(Bug::NoLogCheck) => true,
             Some(Bug::LongestLog) => candidate.1 >= self.last_index(),
@@ -87,7 +87,7 @@ impl Server {
         &mut self,
         from: NodeId,
         term: u32,
-        last: Last,
+        last: LastEntry,
         is_term_new: bool,
         cx: &mut Context<'_>,
     ) {
@@ -111,7 +111,7 @@ impl Server {
 
     /// Handles a pre-vote request without changing any state. The vote is refused if this server leads or has
     /// recently heard from a leader.
-    pub(super) fn on_pre_vote(&self, from: NodeId, term: u32, last: Last, cx: &mut Context<'_>) {
+    pub(super) fn on_pre_vote(&self, from: NodeId, term: u32, last: LastEntry, cx: &mut Context<'_>) {
         let hears_leader = self.role == Role::Leader
             || self.heard.is_some_and(|heard| cx.monotonic().since(heard) < MIN_ELECTION_TIMEOUT);
         let is_granted = term > self.term && !hears_leader && self.is_up_to_date(last);

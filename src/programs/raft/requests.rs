@@ -9,7 +9,7 @@ use super::{Entry, Message, Role, Server, labels};
 /// A pending read. It waits for a majority to confirm that the server was still the leader when the read
 /// arrived.
 #[derive(Clone, Copy, Debug, Serialize)]
-pub(super) struct Read {
+pub(super) struct PendingRead {
     client: NodeId,
     sequence: u32,
     round: u32,
@@ -39,7 +39,7 @@ impl Server {
         // A retry keeps the round of its first attempt. Otherwise the read would never finish if rounds took
         // longer than the client's timeout.
         let waiting = self.reads.iter().find(|it| (it.client, it.sequence) == (client, sequence));
-        let read = waiting.copied().unwrap_or(Read { client, sequence, round: own.round });
+        let read = waiting.copied().unwrap_or(PendingRead { client, sequence, round: own.round });
         self.reads.retain(|earlier| earlier.client != client);
         self.reads.push(read);
         // A leader knows the true commit index only after committing an entry of its own term.
@@ -105,7 +105,7 @@ impl Server {
             self.reads.iter().position(|read| self.is_quorum(|peer| peer.round >= read.round))
             && self.term_at(self.commit_index) == Some(self.term)
         {
-            let Read { client, sequence, .. } = self.reads.remove(place);
+            let PendingRead { client, sequence, .. } = self.reads.remove(place);
             cx.reply().send(client, "done", &Message::Done { sequence, value: self.x });
         }
     }

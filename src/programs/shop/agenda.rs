@@ -11,7 +11,7 @@ const THINKS: &str = "thinks";
 /// The jobs waiting for their processing delay, oldest first. Jobs for the same purchase order share a timer,
 /// identified by the order's number.
 #[derive(Clone, Debug, Serialize)]
-pub(super) struct Agenda<T>(Vec<Entry<T>>);
+pub(super) struct DelayedJobs<T>(Vec<Entry<T>>);
 
 #[derive(Clone, Debug, Serialize)]
 struct Entry<T> {
@@ -20,7 +20,7 @@ struct Entry<T> {
     job: T,
 }
 
-impl<T> Agenda<T> {
+impl<T> DelayedJobs<T> {
     pub(super) const fn new() -> Self {
         Self(Vec::new())
     }

@@ -4,7 +4,7 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Card, Context, Incoming, Item, Order, Program, Received, TimerId};
 use serde::Serialize;
 
-use super::agenda::Agenda;
+use super::agenda::DelayedJobs;
 use super::{Body, Defence, Message, Policy, SHOP, label, wire};
 
 /// The number of recent charges remembered for deduplication. It far exceeds the number made while one order
@@ -19,7 +19,7 @@ pub struct Bank {
     /// validly signed call, so that calls already in flight still pass.
     needs_signature: bool,
     /// The calls waiting to be processed, each decoded or, if decoding failed, as raw bytes.
-    agenda: Agenda<(Received, Result<Message, Vec<u8>>)>,
+    agenda: DelayedJobs<(Received, Result<Message, Vec<u8>>)>,
     /// The order number and invoice number of each recent charge.
     invoices: Vec<(u32, String)>,
     charges: u32,
@@ -36,7 +36,7 @@ impl Bank {
         Self {
             policy,
             needs_signature,
-            agenda: Agenda::new(),
+            agenda: DelayedJobs::new(),
             invoices: Vec::new(),
             charges: 0,
             repeats: 0,

@@ -4,7 +4,7 @@ use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Card, Class, Codec, Context, Incoming, Item, Order, Program, TimerId};
 use serde::Serialize;
 
-use super::agenda::Agenda;
+use super::agenda::DelayedJobs;
 use super::wire::{self, Verbatim};
 use super::{ANN, Attempt, BANK, Body, Defence, Message, Policy, label};
 
@@ -37,7 +37,7 @@ pub struct Seller {
     policy: Policy,
     /// The encoding of messages sent to the bank.
     format: Codec,
-    agenda: Agenda<(Attempt, Step)>,
+    agenda: DelayedJobs<(Attempt, Step)>,
     calls: Vec<Call>,
     /// The purchase orders that have a timer running to detect a silent bank.
     watched: Vec<u32>,
@@ -51,7 +51,7 @@ impl Seller {
         Self {
             policy,
             format: Codec::Compact,
-            agenda: Agenda::new(),
+            agenda: DelayedJobs::new(),
             calls: Vec::new(),
             watched: Vec::new(),
             shipped: 0,

@@ -19,7 +19,7 @@ use lightcone_engine::base::{Duration, MonotonicReading, NodeId};
 use lightcone_engine::sim::{Context, TimerId};
 use serde::Serialize;
 
-use super::{Asked, Held, LEADS, Leads, Member, Message, Op, RECORDS, Reads, UNDONE, VOTE, card};
+use super::{ClientRequest, Held, LEADS, Leads, Member, Message, Op, RECORDS, Reads, UNDONE, VOTE, card};
 use crate::fenced_store::{Refused, Version};
 use crate::round::{Round, majority};
 
@@ -49,7 +49,7 @@ pub(super) enum Role {
     /// A candidate that is collecting votes, or pre-votes if `is_trial` is true.
     Runs { round: Round<Option<Held>>, is_trial: bool },
     /// The leader, with its state for the current term.
-    Leads(Box<Leading>),
+    Leads(Box<LeaderState>),
 }
 
 impl Role {
@@ -68,7 +68,7 @@ impl Role {
 
 /// The state that a replica keeps while it is the leader.
 #[derive(Clone, Debug, Serialize)]
-pub(super) struct Leading {
+pub(super) struct LeaderState {
     pub(super) term: u32,
     /// The number of writes started in this term.
     writes: u32,
@@ -76,14 +76,14 @@ pub(super) struct Leading {
     /// leader has rewritten the value reported by its voters.
     value: Option<u32>,
     /// The leader's most recent write, if any.
-    last: Option<Last>,
+    last: Option<LatestWrite>,
     /// The requests queued behind the write in progress.
-    next: VecDeque<Asked>,
+    next: VecDeque<ClientRequest>,
     /// The heartbeat rounds awaiting acknowledgements, each with its send time if times are tracked.
     beats: VecDeque<(Round<()>, Option<MonotonicReading>)>,
     /// The reads waiting for a majority to confirm leadership, each as (earliest sufficient heartbeat round,
     /// request, value to return).
-    reads: Vec<(u32, Asked, u32)>,
+    reads: Vec<(u32, ClientRequest, u32)>,
     /// The send time of the latest heartbeat that a majority acknowledged.
     confirmed: Option<MonotonicReading>,
     /// The number of writes acknowledged since the last one that a majority stored.
@@ -94,14 +94,14 @@ pub(super) struct Leading {
 
 /// A leader's most recent write, which it resends to replicas that have not acknowledged it.
 #[derive(Clone, Debug, Serialize)]
-struct Last {
+struct LatestWrite {
     round: Round<()>,
     held: Held,
     key: char,
-    asked: Option<Asked>,
+    asked: Option<ClientRequest>,
 }
 
-impl Leading {
+impl LeaderState {
     /// Returns the number of replicas known to have stored the leader's latest write.
     pub(super) fn copies(&self) -> usize {
         self.last.as_ref().map_or(0, |last| last.round.answers().len())
@@ -251,7 +251,7 @@ impl Member {
         cx.decide_nth(LEADS, term);
         cx.doubt(FOLLOWS, None);
         cx.begin(IN_TERM, term);
-        self.role = Role::Leads(Box::new(Leading {
+        self.role = Role::Leads(Box::new(LeaderState {
             term,
             writes: 0,
             value: if newest.is_none() { Some(0) } else { None },
@@ -335,7 +335,7 @@ impl Member {
 
     /// Executes an operation if this replica is the leader. Otherwise forwards it to the leader, or queues
     /// it.
-    pub(super) fn serve_by_leader(&mut self, asked: Asked, cx: &mut Context<'_>) {
+    pub(super) fn serve_by_leader(&mut self, asked: ClientRequest, cx: &mut Context<'_>) {
         match &mut self.role {
             Role::Leads(leading) if asked.op == Op::Read && leading.value.is_some() => self.read(asked, cx),
             Role::Leads(leading) => {
@@ -363,14 +363,14 @@ impl Member {
         }
     }
 
-    fn write(&mut self, value: u32, asked: Option<Asked>, cx: &mut Context<'_>) {
+    fn write(&mut self, value: u32, asked: Option<ClientRequest>, cx: &mut Context<'_>) {
         let (me, number) = (cx.me(), self.next_round());
         let Role::Leads(leading) = &mut self.role else { return };
         leading.writes += 1;
         let held = (Version { term: leading.term, nth: leading.writes, writer: me }, value);
         let round = Round::new(number, self.rules.holds);
         let key = asked.map_or(ELECTED, |asked| asked.key);
-        leading.last = Some(Last { round, held, key, asked });
+        leading.last = Some(LatestWrite { round, held, key, asked });
         if self.keep(key, held, cx).is_err() {
             return;
         }
@@ -413,12 +413,12 @@ impl Member {
             let reads = std::mem::take(&mut leading.reads);
             let (done, open) = reads.into_iter().partition(|(since, _, _)| *since <= number);
             leading.reads = open;
-            let done: Vec<(u32, Asked, u32)> = done;
+            let done: Vec<(u32, ClientRequest, u32)> = done;
             done.into_iter().for_each(|(_, asked, value)| self.answer(asked, value, cx));
         }
     }
 
-    fn read(&mut self, asked: Asked, cx: &mut Context<'_>) {
+    fn read(&mut self, asked: ClientRequest, cx: &mut Context<'_>) {
         let Role::Leads(leading) = &self.role else { return };
         let value = leading.value.unwrap_or_default();
         let is_sure = match self.rules.reads {
@@ -466,7 +466,7 @@ impl Member {
         let term = leading.term;
         for &other in &self.others {
             match &leading.last {
-                Some(Last { round, held, key, .. }) if !round.answers().contains_key(&other) => {
+                Some(LatestWrite { round, held, key, .. }) if !round.answers().contains_key(&other) => {
                     let (round, held, about) = (round.number, *held, self.about(*key));
                     let message = Message::Keep { round, held, about };
                     cx.again(true).send_nth(other, self.on("keep", *key), held.1, &message);
@@ -495,7 +495,7 @@ impl Member {
             Some(last) => {
                 leading.since_order = 0;
                 let op = Op::Write(last.saturating_add(1));
-                self.serve_by_leader(Asked { from: me, client: me, nth: 0, op, key: ELECTED }, cx);
+                self.serve_by_leader(ClientRequest { from: me, client: me, nth: 0, op, key: ELECTED }, cx);
             }
             None => self.beat(cx),
         }

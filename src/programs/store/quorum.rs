@@ -13,7 +13,7 @@ use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Context, TimerId};
 use serde::Serialize;
 
-use super::{Asked, Held, Member, Message, Op, RECORDS, Reads};
+use super::{ClientRequest, Held, Member, Message, Op, RECORDS, Reads};
 use crate::fenced_store::Version;
 use crate::round::Round;
 
@@ -24,7 +24,7 @@ const PATIENCE: Duration = Duration::millis(500);
 /// A quorum read or write in progress.
 #[derive(Clone, Debug, Serialize)]
 pub(super) struct Task {
-    asked: Asked,
+    asked: ClientRequest,
     round: Round<Option<Held>>,
     /// The version and value being sent to the other replicas, or `None` during the query phase.
     tells: Option<Held>,
@@ -62,7 +62,7 @@ impl Member {
     }
 
     /// Starts an operation by querying for the record's newest version.
-    pub(super) fn look(&mut self, asked: Asked, cx: &mut Context<'_>) {
+    pub(super) fn look(&mut self, asked: ClientRequest, cx: &mut Context<'_>) {
         let enough = if self.queries || asked.op == Op::Read { self.quorum().0 } else { 1 };
         let round = Round::new(self.next_round(), enough);
         self.begin(Task { asked, round, tells: None, is_done: false }, cx);

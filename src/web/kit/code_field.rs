@@ -8,7 +8,7 @@
 use std::cell::Cell;
 
 use lightcone_app::debugger::CodeMarks;
-use lightcone_exercises::Mistake;
+use lightcone_exercises::SourceError;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlTextAreaElement};
 
@@ -33,7 +33,7 @@ pub struct CodeField {
     /// The editor's current text.
     pub text: RwSignal<String>,
     /// A callback that returns the errors to mark. Column 0 marks only the line.
-    pub mistakes: Box<dyn Fn() -> Vec<Mistake>>,
+    pub mistakes: Box<dyn Fn() -> Vec<SourceError>>,
     /// A callback that returns the ranges to highlight, each as its first and last line.
     pub marked: Box<dyn Fn() -> Vec<(u32, u32)>>,
     /// Whether editing is disabled.

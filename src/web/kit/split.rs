@@ -14,7 +14,7 @@ use wasm_bindgen_futures::JsFuture;
 use crate::kit::loader;
 
 /// A boxed future, whose code may be in a separately loaded chunk.
-pub type Later<T> = Pin<Box<dyn Future<Output = T>>>;
+pub type BoxedFuture<T> = Pin<Box<dyn Future<Output = T>>>;
 
 /// Defines a function whose body goes into the chunks of a split point. Calling it before that point has
 /// loaded is a bug.

@@ -71,7 +71,7 @@ fn tab_name() -> String {
 
 /// The saved state that a tab finds on startup.
 #[derive(Debug, Default)]
-pub struct Found {
+pub struct StartupState {
     /// The previously saved session, if any.
     pub record: Option<Record>,
     /// The crash note, if the previous page load ended in a panic.
@@ -116,14 +116,14 @@ impl Record {
 
 /// Assigns this tab's ID and loads its saved state. If `brings_link` is set, the tab shows the link's
 /// contents and does not adopt a closed tab's session.
-pub async fn find(brings_link: bool) -> Found {
+pub async fn find(brings_link: bool) -> StartupState {
     let tab = tab_name();
     writes::resume();
     let here = entry::item(RECORD).and_then(|stored| Record::read(&stored));
     let (Some(local), Some(own)) = (local(), own()) else {
-        return Found { record: here, ..Found::default() };
+        return StartupState { record: here, ..StartupState::default() };
     };
-    let mut found = Found { bug: bug_note(&own), ..Found::default() };
+    let mut found = StartupState { bug: bug_note(&own), ..StartupState::default() };
     let (name, record) = match own.get_item(&tab).ok().flatten().map(|tab| format!("{RECORD}{tab}")) {
         Some(name) => {
             let record = local.get_item(&name).ok().flatten();

@@ -11,7 +11,7 @@ use crate::kit::{loader, texts};
 
 /// The reason why a web worker failed to reply.
 #[derive(Clone, Copy, Debug)]
-pub enum Loss {
+pub enum WorkerFailure {
     /// The worker's script threw an error.
     Stopped,
     /// The worker's script failed to load.
@@ -38,7 +38,7 @@ impl WorkerClient {
     }
 
     /// Passes the worker's messages and errors to `hear`, replacing any previous listener.
-    pub fn listen(&self, hear: impl Fn(Result<JsValue, Loss>) + 'static) {
+    pub fn listen(&self, hear: impl Fn(Result<JsValue, WorkerFailure>) + 'static) {
         let listener = Listener::new(move |event: Event| {
             if let Some(message) = event.dyn_ref::<MessageEvent>() {
                 return hear(Ok(message.data()));
@@ -46,7 +46,7 @@ impl WorkerClient {
             // The page reports the error itself, so suppress the console message.
             event.prevent_default();
             loader::check_build();
-            hear(Err(if event.is_instance_of::<ErrorEvent>() { Loss::Stopped } else { Loss::Absent }));
+            hear(Err(if event.is_instance_of::<ErrorEvent>() { WorkerFailure::Stopped } else { WorkerFailure::Absent }));
         });
         self.worker.set_onmessage(Some(listener.as_ref().unchecked_ref()));
         self.worker.set_onerror(Some(listener.as_ref().unchecked_ref()));
@@ -55,7 +55,7 @@ impl WorkerClient {
 
     /// Returns a promise of the worker's next message. If the worker fails, the promise rejects with the text
     /// that `why` returns.
-    pub fn next_message(&self, why: impl Fn(Loss) -> &'static str + Copy + 'static) -> Promise {
+    pub fn next_message(&self, why: impl Fn(WorkerFailure) -> &'static str + Copy + 'static) -> Promise {
         Promise::new(&mut |done: Function, failed: Function| {
             self.listen(move |heard| {
                 let _ = match heard {

@@ -27,7 +27,7 @@ use crate::shell::host::{Host, Request};
 /// The state of the Draw screen, which persists while other screens are shown. Copies of this handle share
 /// state.
 #[derive(Clone, Copy)]
-pub struct Drawing {
+pub struct DrawScreen {
     host: Host,
     editor: editor::State,
     shows_source: RwSignal<bool>,
@@ -37,7 +37,7 @@ pub struct Drawing {
     is_reading: StoredValue<bool>,
 }
 
-impl Drawing {
+impl DrawScreen {
     /// Creates the state with an empty editor. The saved source is loaded when the screen is first shown.
     pub fn new(host: Host) -> Self {
         Self {
@@ -56,8 +56,8 @@ impl Drawing {
 }
 
 /// Builds the Draw screen, excluding the header.
-pub fn view(drawing: Drawing) -> El {
-    let Drawing { editor, shows_source, notice, .. } = drawing;
+pub fn view(drawing: DrawScreen) -> El {
+    let DrawScreen { editor, shows_source, notice, .. } = drawing;
     drawing.follow_source(read_foreign);
     follow(move || {
         editor.track();
@@ -92,7 +92,7 @@ pub fn view(drawing: Drawing) -> El {
 
 /// Passes the source to the log parser if it may be another tool's output, that is, if it has errors or any
 /// line starts with a digit (a timestamp).
-fn read_foreign(drawing: Drawing) {
+fn read_foreign(drawing: DrawScreen) {
     let source = drawing.source();
     let has_times =
         source.lines().any(|line| line.trim_start().starts_with(|letter: char| letter.is_ascii_digit()));
@@ -115,8 +115,8 @@ fn read_foreign(drawing: Drawing) {
 }
 
 /// Builds the controls that the Draw screen adds to the editor's toolbar.
-fn controls(drawing: Drawing, surface: Surface) -> Vec<El> {
-    let Drawing { host, editor, shows_source, .. } = drawing;
+fn controls(drawing: DrawScreen, surface: Surface) -> Vec<El> {
+    let DrawScreen { host, editor, shows_source, .. } = drawing;
     let menu =
         |title: &str, items| menu_button(el("button").attr("type", "button").text(title), title, items);
     let choice = |(stamps, name): (Stamps, &str)| Item::Choose {

@@ -11,7 +11,7 @@ mod unfinished;
 
 use lightcone_analysis::lettered::Cut;
 use lightcone_analysis::practice::{Answer, Kind, Property, Size, Task};
-use lightcone_app::next::Thing;
+use lightcone_app::next::PathItem;
 use lightcone_app::practice::{Address, Attempt};
 use lightcone_app::route::Route;
 use lightcone_formats::notation::source::from_run;
@@ -73,7 +73,7 @@ fn with_problem(host: Host, address: Address, title: El) -> El {
                 .text(say!("practise.in-draw"))
         }))
         .maybe((!host.is_embedded).then(|| button("link", share).text(say!("share.open"))));
-    let own = Thing::Problem(address.kind);
+    let own = PathItem::Problem(address.kind);
     let onward = if next::has_led_to(own) && !host.is_embedded {
         untrack(|| next::after(host, Some(own))).plain_button(host)
     } else {

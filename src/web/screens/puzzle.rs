@@ -16,7 +16,7 @@ mod table;
 
 use std::rc::Rc;
 
-use lightcone_app::next::Thing;
+use lightcone_app::next::PathItem;
 use lightcone_app::practice::ways::PUZZLES;
 use lightcone_app::puzzle::free::ID as FREE;
 use lightcone_app::puzzle::ladder::{END, Ladder};
@@ -27,7 +27,7 @@ use lightcone_app::shell::Screen;
 use lightcone_course::lesson::syllabus::puzzle_sets;
 use wasm_bindgen_futures::spawn_local;
 
-pub(crate) use self::table::{Hooks, Table, admit};
+pub(crate) use self::table::{Hooks, GameHandle, admit};
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
@@ -199,7 +199,7 @@ impl Step {
             ladder::record(&own, is_helped, moves);
             self.wins.update(|wins| *wins += 1);
         };
-        let table = Table::new(
+        let table = GameHandle::new(
             game,
             Hooks { on_win: Some(Rc::new(on_win)), place: place_of_cure(&puzzle.id), ..Hooks::default() },
         );
@@ -235,7 +235,7 @@ impl Step {
             .child(el("p").class("game-place").text(&place))
             .child(title)
             .maybe(alert(&problem));
-        let own = PUZZLES.iter().find(|drill| drill.id == puzzle.id).map(|drill| Thing::Puzzle(drill.id));
+        let own = PUZZLES.iter().find(|drill| drill.id == puzzle.id).map(|drill| PathItem::Puzzle(drill.id));
         let onward = match next.filter(|_| !own.is_some_and(next::has_led_to)) {
             Some(next) => {
                 let name = if next == END { say!("puzzle-ladder.to-end") } else { say!("puzzles.next") };

@@ -19,7 +19,7 @@ use crate::kit::dialog::sheet;
 use crate::kit::el::{El, follow};
 use crate::kit::prelude::*;
 use crate::session::code::exercise;
-use crate::session::lab::matrix::Sheet as Matrix;
+use crate::session::lab::matrix::MatrixDialog as Matrix;
 use crate::session::page::Page;
 use crate::session::page::grading::Grading;
 

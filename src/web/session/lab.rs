@@ -61,7 +61,7 @@ pub fn lab(page: Page, menus: Menus, frame: El) -> El {
         .shows(opening::way_out(page));
     // Track `has_tools` here, because merely opening a panel does not recompute a `page.part`.
     let is_debris = page.part(move |model| !has_tools.get() && lightcone_app::lab::debris::is_shown(model));
-    let testing = debris::Testing::default();
+    let testing = debris::HarnessDialog::default();
     let partition = move || match is_debris.get() {
         true => vec![untrack(|| debris::partition(page))],
         false => untrack(|| partition::partition(page, menus)).into(),

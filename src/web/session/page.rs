@@ -34,8 +34,8 @@ use crate::kit::{dom, panic, storage};
 use crate::session::page::grading::Grading;
 use crate::session::page::logs::Logs;
 use crate::session::page::mirror::Mirrors;
-use crate::session::page::remark::Remark;
-use crate::shell::bug::{self, Asked};
+use crate::session::page::remark::BrowserNotice;
+use crate::shell::bug::{self, LastRequest};
 use crate::shell::host::Host;
 use crate::shell::theme::Theme;
 
@@ -128,7 +128,7 @@ pub struct Page {
     /// Whether single-character keyboard shortcuts are enabled.
     pub has_single_keys: RwSignal<bool>,
     /// The notices about the browser, its storage and the open link, as opposed to the model's own notices.
-    pub remarks: RwSignal<Vec<Remark>>,
+    pub remarks: RwSignal<Vec<BrowserNotice>>,
     /// The link that the session was opened from, or an empty string.
     pub opened_from: RwSignal<String>,
     /// The message under the pointer, in the diagram or in the world view. Both highlight it.
@@ -344,7 +344,7 @@ impl Page {
 
     fn send_now(self, msg: Msg) {
         let asked = asked(&msg);
-        let is_act = matches!(asked, Some(Asked::Act(_))) || matches!(msg, Msg::Network(_) | Msg::Hand(_));
+        let is_act = matches!(asked, Some(LastRequest::Act(_))) || matches!(msg, Msg::Network(_) | Msg::Hand(_));
         // The page sends these at every start, so they do not show that it has recovered from a bug.
         let is_start = matches!(
             msg,
@@ -398,7 +398,7 @@ impl Page {
     /// Advances playback by `passed`, running at most `turns_most` turns, and returns whether there was work
     /// to do. Only the playback loop calls this.
     pub(crate) fn tick(self, passed: Duration, turns_most: u32) -> bool {
-        bug::note_asked(Some(Asked::Turns(turns_most)));
+        bug::note_asked(Some(LastRequest::Turns(turns_most)));
         let before = self.read(Model::position);
         self.model.update_value(|model| model.update(Msg::Tick { passed, turns_most }));
         bug::note_asked(None);
@@ -507,18 +507,18 @@ fn is_same_dial(one: &Msg, other: &Msg) -> bool {
 }
 
 /// Converts `msg` to a form that a bug report's link can replay, if there is one.
-fn asked(msg: &Msg) -> Option<Asked> {
+fn asked(msg: &Msg) -> Option<LastRequest> {
     let act = match msg {
         Msg::Act(act) => act.clone(),
         Msg::Assume(fault, held) => Act::Assume { fault: fault.clone(), held: *held },
         Msg::DeliverNow(name) => Act::Deliver(*name),
         Msg::Choose(Choice::Message(name)) => Act::Choose(*name),
         Msg::Choose(Choice::Timer(node)) => Act::ChooseTimer(*node),
-        Msg::Step => return Some(Asked::Turns(1)),
-        Msg::Seek(turn) => return Some(Asked::Seek(*turn)),
-        Msg::Select(selection) => return Some(Asked::Select(*selection)),
-        Msg::ViewAs(view_as) => return Some(Asked::ViewAs(*view_as)),
+        Msg::Step => return Some(LastRequest::Turns(1)),
+        Msg::Seek(turn) => return Some(LastRequest::Seek(*turn)),
+        Msg::Select(selection) => return Some(LastRequest::Select(*selection)),
+        Msg::ViewAs(view_as) => return Some(LastRequest::ViewAs(*view_as)),
         _ => return None,
     };
-    Some(Asked::Act(act))
+    Some(LastRequest::Act(act))
 }

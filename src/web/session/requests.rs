@@ -6,7 +6,7 @@ use lightcone_app::{Model, Msg, Pace};
 use wasm_bindgen::JsValue;
 
 use crate::kit::prelude::*;
-use crate::kit::split::Later;
+use crate::kit::split::BoxedFuture;
 use crate::session::browser::host_page::commands;
 use crate::session::browser::{drops, routes};
 use crate::session::code::{exercise, sandbox};
@@ -52,7 +52,7 @@ impl Session for Page {
         routes::close_dialogs(*self, route);
     }
 
-    fn command(&self, command: JsValue) -> Later<Result<(), String>> {
+    fn command(&self, command: JsValue) -> BoxedFuture<Result<(), String>> {
         let page = *self;
         Box::pin(async move { commands::carry_out(page, &command).await })
     }

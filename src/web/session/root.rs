@@ -19,7 +19,7 @@ use crate::kit::{dom, interpreter, storage};
 use crate::session::browser::routes;
 use crate::session::code::sandbox;
 use crate::session::lesson::guided;
-use crate::session::page::remark::Remark;
+use crate::session::page::remark::BrowserNotice;
 use crate::session::page::{Drawer, Page, frames, saving};
 use crate::session::teach::own_lessons;
 use crate::shell::host::Host;
@@ -28,7 +28,7 @@ use crate::shell::{address, form, library, navigation, next};
 
 /// When the session starts, relative to the page load.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Moment {
+pub enum StartTiming {
     /// The session starts with the page, and so opens the route in the URL.
     First,
     /// The session starts in the background while another screen is already showing.
@@ -38,10 +38,10 @@ pub enum Moment {
 /// A session that is ready to be shown.
 pub struct Restored {
     visit: Visit,
-    moment: Moment,
+    moment: StartTiming,
     model: Model,
     /// A notice about a problem with the stored session, if any.
-    remark: Option<Remark>,
+    remark: Option<BrowserNotice>,
     /// Whether the visitor is shown the front page.
     is_new: bool,
     /// The new route, if the URL changed while the session was loading.
@@ -49,7 +49,7 @@ pub struct Restored {
 }
 
 /// Restores the previous session from storage, and loads the resources that it and the URL need.
-pub async fn restore(visit: Visit, moment: Moment) -> Restored {
+pub async fn restore(visit: Visit, moment: StartTiming) -> Restored {
     let Visit { link, route, found, .. } = &visit;
     let lesson = route.lesson_id();
     if let Some((step, _)) = address::borrowed().filter(|_| lesson.is_none()) {
@@ -74,15 +74,15 @@ pub async fn restore(visit: Visit, moment: Moment) -> Restored {
     }
     let mut model = model.unwrap_or_else(|| Model::new(scenes::OPENING));
     model.update(Msg::Guide(LessonMsg::Calm(dom::matches(dom::CALM))));
-    if moment == Moment::Later || matches!(route, Route::Course(_)) {
+    if moment == StartTiming::Later || matches!(route, Route::Course(_)) {
         model.set_course(library::course().await);
     }
     // Keep the initial picture until the real one can replace it, which requires the lesson's file.
     let is_sandbox = lesson.unwrap_or_else(|| model.lesson_id()) == sandbox::ID;
-    if moment == Moment::First && !is_new && !route.is_away() && !is_sandbox {
+    if moment == StartTiming::First && !is_new && !route.is_away() && !is_sandbox {
         let _ = library::text(lesson.unwrap_or_else(|| model.lesson_id())).await;
     }
-    let later = if moment == Moment::First { address::changed_since(link).await } else { None };
+    let later = if moment == StartTiming::First { address::changed_since(link).await } else { None };
     Restored { visit, moment, model, remark, is_new, later }
 }
 
@@ -93,13 +93,13 @@ pub fn open(host: Host, Restored { visit, moment, model, remark, is_new, later }
     // A reload restores the session, rather than restarting the link that it was opened from.
     let opened_from = found.record.map(|record| record.link).unwrap_or_default();
     let page = Page::within(host, model);
-    if moment == Moment::First {
+    if moment == StartTiming::First {
         page.show_session();
     }
     crate::session::lab::tools::watch(page);
     page.opened_from.set(opened_from.clone());
-    let old = dom::is_old_browser().then_some(Remark::OldBrowser);
-    page.remarks.set([untranslated.map(Remark::Untranslated), remark, old].into_iter().flatten().collect());
+    let old = dom::is_old_browser().then_some(BrowserNotice::OldBrowser);
+    page.remarks.set([untranslated.map(BrowserNotice::Untranslated), remark, old].into_iter().flatten().collect());
     // Wait, because the page that this tab has just left holds its lock a little longer.
     let look = move || wasm_bindgen_futures::spawn_local(look_elsewhere(page));
     set_timeout(look, std::time::Duration::from_secs(1));
@@ -109,9 +109,9 @@ pub fn open(host: Host, Restored { visit, moment, model, remark, is_new, later }
     let is_wanted = route.form().map_or_else(form::wants_guided, |form| form != Form::Lab)
         && !matches!(route, Route::LinkInLab(_));
     match moment {
-        Moment::First if is_new => page.show(Screen::Front),
-        Moment::First if link != opened_from => navigation::open(host, route),
-        Moment::First | Moment::Later => {}
+        StartTiming::First if is_new => page.show(Screen::Front),
+        StartTiming::First if link != opened_from => navigation::open(host, route),
+        StartTiming::First | StartTiming::Later => {}
     }
     // A link describes an exact state, which the Lab can show in full.
     let is_exact = !page.opened_from.get_untracked().is_empty();
@@ -154,7 +154,7 @@ pub fn skip_link(page: Page) -> El {
 /// Shows a notice if another tab has the page open.
 async fn look_elsewhere(page: Page) {
     if storage::is_elsewhere().await {
-        page.remarks.update(|remarks| remarks.push(Remark::Elsewhere));
+        page.remarks.update(|remarks| remarks.push(BrowserNotice::Elsewhere));
     }
 }
 

@@ -12,7 +12,7 @@ mod paper;
 use lightcone_app::hand_in::derived::round_name;
 use lightcone_app::next::path;
 use lightcone_app::planning::{self, Row};
-use lightcone_app::route::{Form, Route, Teaching};
+use lightcone_app::route::{Form, Route, TeachRoute};
 use lightcone_app::{Model, tiles, titles};
 use lightcone_course::lesson::FIRST_STEP;
 use lightcone_course::lesson::syllabus::single_puzzles::SinglePuzzle;
@@ -28,13 +28,13 @@ use crate::session::page::Page;
 use crate::shell::library::dropped;
 
 /// Returns the document title for a teacher page. Browsers suggest it as the file name when printing to PDF.
-pub fn title(teaching: &Teaching) -> String {
+pub fn title(teaching: &TeachRoute) -> String {
     match teaching {
-        Teaching::Plan => say!("teach.title").to_owned(),
-        Teaching::Exams => say!("room.title").to_owned(),
-        Teaching::Exam(_, print) => exam::name(*print).to_owned(),
-        Teaching::Guide(..) => say!("guide.list").to_owned(),
-        Teaching::Paper(id, print) => {
+        TeachRoute::Plan => say!("teach.title").to_owned(),
+        TeachRoute::Exams => say!("room.title").to_owned(),
+        TeachRoute::Exam(_, print) => exam::name(*print).to_owned(),
+        TeachRoute::Guide(..) => say!("guide.list").to_owned(),
+        TeachRoute::Paper(id, print) => {
             let lesson = syllabus::find(id).map_or(id.as_str(), |topic| titles::term(topic));
             say!("paper.title", print = paper::name(*print), lesson)
         }
@@ -42,14 +42,14 @@ pub fn title(teaching: &Teaching) -> String {
 }
 
 /// Builds the main content of the teacher page for the given route.
-pub fn shown(page: Page, teaching: Teaching) -> El {
+pub fn shown(page: Page, teaching: TeachRoute) -> El {
     let title = el("h1").attr("tabindex", "-1");
     let main = match teaching {
-        Teaching::Plan => plan(page, title.clone()),
-        Teaching::Exams => exam::view(page, title.clone()),
-        Teaching::Exam(number, print) => exam::sheets::view(number, print, title.clone()),
-        Teaching::Guide(name, section) => manual::guide(name, section, title.clone()),
-        Teaching::Paper(id, print) => paper::paper(page.read(Model::course), id, print, title.clone()),
+        TeachRoute::Plan => plan(page, title.clone()),
+        TeachRoute::Exams => exam::view(page, title.clone()),
+        TeachRoute::Exam(number, print) => exam::sheets::view(number, print, title.clone()),
+        TeachRoute::Guide(name, section) => manual::guide(name, section, title.clone()),
+        TeachRoute::Paper(id, print) => paper::paper(page.read(Model::course), id, print, title.clone()),
     };
     dom::start_at(title.raw());
     main
@@ -200,7 +200,7 @@ fn lesson_with(course: Course, topic: &Topic, choice: Option<El>) -> El {
         el("a").attrs(&[("href", to), ("aria-label", &say!("teach.link", what, lesson = title))]).text(what)
     };
     let print =
-        |print| link(paper::name(print), &Route::Teach(Teaching::Paper(id.to_owned(), print)).to_fragment());
+        |print| link(paper::name(print), &Route::Teach(TeachRoute::Paper(id.to_owned(), print)).to_fragment());
     let tick = el("input").attrs(&[("type", "checkbox"), ("value", id), ("data-term", title)]);
     let name = el("span").text(title).text(" ").child(el("small").text(&minutes));
     el("li")

@@ -1,7 +1,7 @@
 //! Builds the session's screens with their header, and provides their titles.
 
 use lightcone_app::paper::Print;
-use lightcone_app::route::{Form, Route, Teaching};
+use lightcone_app::route::{Form, Route, TeachRoute};
 use lightcone_app::shell::Screen;
 use lightcone_app::subject::Subject;
 use lightcone_app::{Dialog, PageMsg, Panel, puzzle_step};
@@ -119,7 +119,7 @@ fn of_lesson(page: Page) -> Vec<Item> {
         Item::new(say!("top.lecture"), move || page.show(Screen::Session(Form::Lecture))),
         Item::new(say!("top.worksheet"), move || {
             let id = page.read(|model| model.lesson_id().to_owned());
-            address::go(&Route::Teach(Teaching::Paper(id, Print::Worksheet)).to_fragment());
+            address::go(&Route::Teach(TeachRoute::Paper(id, Print::Worksheet)).to_fragment());
         }),
         Item::new(say!("top.share"), move || page.open(Dialog::Share)),
         Item::Line,

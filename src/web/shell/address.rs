@@ -7,7 +7,7 @@ use lightcone_course::lesson::StepKind;
 
 use crate::kit::el::{El, el};
 use crate::kit::prelude::*;
-use crate::kit::split::{Later, SplitPoint, split};
+use crate::kit::split::{BoxedFuture, SplitPoint, split};
 use crate::kit::{dom, entry, frame, storage};
 use crate::shell::{form, library};
 
@@ -69,7 +69,7 @@ pub fn depends_on_text(route: &LessonRoute) -> bool {
 }
 
 split! { session:
-    fn by_text(route: LessonRoute) -> Later<Route> {
+    fn by_text(route: LessonRoute) -> BoxedFuture<Route> {
         Box::pin(async move {
             let mut route = route;
             if route.may_have_moved()

@@ -20,12 +20,12 @@ use crate::shell::address;
 
 thread_local! {
     static LAST_GOOD: RefCell<Option<Link>> = const { RefCell::new(None) };
-    static ASKED: RefCell<Option<Asked>> = const { RefCell::new(None) };
+    static ASKED: RefCell<Option<LastRequest>> = const { RefCell::new(None) };
 }
 
 /// The user action that was in progress at a crash, in a form that a link can reproduce.
 #[derive(Clone, Debug)]
-pub enum Asked {
+pub enum LastRequest {
     /// Advancing the run by at most this many turns.
     Turns(u32),
     /// Seeking to this turn.
@@ -54,7 +54,7 @@ pub fn watch() {
 }
 
 /// Records the user action that is about to be applied, for use in a crash report.
-pub fn note_asked(asked: Option<Asked>) {
+pub fn note_asked(asked: Option<LastRequest>) {
     let _ = ASKED.try_with(|kept| kept.try_borrow_mut().map(|mut kept| *kept = asked));
 }
 
@@ -88,7 +88,7 @@ fn stop(message: &str) {
     }
     still_life();
     // Show the dialog first, so that it appears even if the link cannot be serialised.
-    let Some(card) = Card::show(message, turn, again) else { return };
+    let Some(card) = CrashDialog::show(message, turn, again) else { return };
     let asked = ASKED.try_with(|kept| kept.try_borrow().ok()?.clone()).ok().flatten();
     if let Some(good) = good {
         card.put_link(&address::whole(&repeating(good, asked).write()));
@@ -96,15 +96,15 @@ fn stop(message: &str) {
 }
 
 /// Extends `link` so that opening it repeats the user's last action.
-fn repeating(mut link: Link, asked: Option<Asked>) -> Link {
+fn repeating(mut link: Link, asked: Option<LastRequest>) -> Link {
     match asked {
         None => {}
         // The run is identical up to the crash, so overshooting is harmless.
-        Some(Asked::Turns(turns)) => link.position.turn += u64::from(turns),
-        Some(Asked::Seek(turn)) => link.position.turn = turn,
-        Some(Asked::Select(selection)) => link.view.selection = selection,
-        Some(Asked::ViewAs(view_as)) => link.view.view_as = view_as,
-        Some(Asked::Act(act)) => {
+        Some(LastRequest::Turns(turns)) => link.position.turn += u64::from(turns),
+        Some(LastRequest::Seek(turn)) => link.position.turn = turn,
+        Some(LastRequest::Select(selection)) => link.view.selection = selection,
+        Some(LastRequest::ViewAs(view_as)) => link.view.view_as = view_as,
+        Some(LastRequest::Act(act)) => {
             let mut actions = link.spec.tape.prefix(link.position.actions).actions().to_vec();
             actions.push(Action { after_turn: link.position.turn, act });
             if let Ok(tape) = Tape::new(actions) {
@@ -133,12 +133,12 @@ fn still_life() {
 }
 
 /// The crash dialog while it is on screen.
-struct Card {
+struct CrashDialog {
     body: Element,
     foot: Element,
 }
 
-impl Card {
+impl CrashDialog {
     /// Builds the crash dialog and shows it.
     fn show(message: &str, turn: u64, again: bool) -> Option<Self> {
         let dialog = element("dialog", "")?.dyn_into::<HtmlDialogElement>().ok()?;

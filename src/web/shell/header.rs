@@ -2,7 +2,7 @@
 //! overflow menu.
 
 use lightcone_app::Dialog;
-use lightcone_app::route::{Form, PlayRoute, Route, Teaching};
+use lightcone_app::route::{Form, PlayRoute, Route, TeachRoute};
 use lightcone_app::shell::{Screen, Section};
 
 use crate::kit::el::{El, button, el, follow, svg};
@@ -85,7 +85,7 @@ fn target(section: Section) -> (&'static str, Option<Route>) {
         Section::Course => (say!("top.course"), Some(Route::Course(None))),
         Section::Practice => (say!("top.practice"), Some(Route::Practice(None))),
         Section::Code => (say!("top.code"), None),
-        Section::Teach => (say!("front.teach"), Some(Route::Teach(Teaching::Plan))),
+        Section::Teach => (say!("front.teach"), Some(Route::Teach(TeachRoute::Plan))),
         Section::Lab => (say!("top.lab"), Some(Route::Debris { is_lecture: false })),
     }
 }

@@ -21,7 +21,7 @@ use self::waiting::Waiting;
 pub use self::waiting::split_point;
 use crate::kit::el::El;
 use crate::kit::prelude::*;
-use crate::kit::split::{Later, SplitPoint};
+use crate::kit::split::{BoxedFuture, SplitPoint};
 use crate::kit::words::say;
 use crate::kit::{frame, painter, storage};
 use crate::shell::address;
@@ -67,7 +67,7 @@ pub trait Session {
     /// Closes any dialogs that would cover the destination of `route`.
     fn close_dialogs(&self, route: &Route);
     /// Executes a command from the embedding page, or returns an error message.
-    fn command(&self, command: JsValue) -> Later<Result<(), String>>;
+    fn command(&self, command: JsValue) -> BoxedFuture<Result<(), String>>;
 }
 
 /// The UI that the session contributes to the page. An effect that calls these methods reruns when their

@@ -5,7 +5,7 @@
 
 use std::cell::Cell;
 
-use lightcone_app::next::{LAST_LESSON, Learner, Thing};
+use lightcone_app::next::{LAST_LESSON, Learner, PathItem};
 use lightcone_app::practice::ways::PUZZLES;
 use lightcone_app::route::Route;
 use lightcone_app::titles;
@@ -46,7 +46,7 @@ thread_local! {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Next {
     /// The item of the learning path.
-    pub thing: Thing,
+    pub thing: PathItem,
     /// The item's title. For a lesson in progress, it includes the step number.
     pub title: String,
     /// The item's URL fragment, including `#`.
@@ -66,11 +66,11 @@ fn with_learner<T>(host: Host, read: impl FnOnce(Learner<'_>) -> T) -> T {
 /// a returning learner continues.
 ///
 /// The calling effect reruns when the course changes, but not when storage does.
-pub fn after(host: Host, ended: Option<Thing>) -> Next {
+pub fn after(host: Host, ended: Option<PathItem>) -> Next {
     with_learner(host, |learner| {
         let thing = learner.next(ended);
         let title = match thing {
-            Thing::Lesson(id) => {
+            PathItem::Lesson(id) => {
                 let title =
                     host.course.get().find(id).map_or_else(|| title(thing), |it| titles::term(it).to_owned());
                 learner
@@ -84,27 +84,27 @@ pub fn after(host: Host, ended: Option<Thing>) -> Next {
 }
 
 /// Returns the title of a learning path item in the built-in course.
-pub fn title(thing: Thing) -> String {
+pub fn title(thing: PathItem) -> String {
     match thing {
-        Thing::Dare(dare) => dare.text(),
-        Thing::Puzzle(id) => {
+        PathItem::Dare(dare) => dare.text(),
+        PathItem::Puzzle(id) => {
             let title = PUZZLES.iter().find(|drill| drill.id == id).map_or(id, |drill| drill.says());
             say!("next.puzzle", title)
         }
-        Thing::Problem(kind) => say!("next.problem", title = kind.title()),
-        Thing::Lesson(id) => syllabus::find(id).map_or(id, titles::term).to_owned(),
-        Thing::Lab => say!("next.lab").to_owned(),
-        Thing::Recap(recap) => match recap.part() {
+        PathItem::Problem(kind) => say!("next.problem", title = kind.title()),
+        PathItem::Lesson(id) => syllabus::find(id).map_or(id, titles::term).to_owned(),
+        PathItem::Lab => say!("next.lab").to_owned(),
+        PathItem::Recap(recap) => match recap.part() {
             Some(part) => say!("recap.of", part = titles::part(part)),
             None => say!("recap.ending").to_owned(),
         },
-        Thing::Map => say!("map.title").to_owned(),
+        PathItem::Map => say!("map.title").to_owned(),
     }
 }
 
 /// Builds a link to a learning path item. The click is recorded, so that the item's screen then continues
 /// along the path.
-pub fn link(thing: Thing) -> El {
+pub fn link(thing: PathItem) -> El {
     let fragment = thing.route().to_fragment();
     el("a")
         .attr("href", &fragment)
@@ -114,29 +114,29 @@ pub fn link(thing: Thing) -> El {
 /// Returns the item after the Lab, if the learner reached the Lab through the learning path or a teacher's
 /// course.
 pub fn after_lab(host: Host) -> Option<Next> {
-    let (next, lesson) = (after(host, None), Thing::Lesson("constellation"));
+    let (next, lesson) = (after(host, None), PathItem::Lesson("constellation"));
     let next = match next.thing {
-        Thing::Lab => after(host, Some(Thing::Lab)),
+        PathItem::Lab => after(host, Some(PathItem::Lab)),
         thing if thing == lesson => next,
-        _ if has_led_to(Thing::Lab) => after(host, Some(Thing::Lab)),
+        _ if has_led_to(PathItem::Lab) => after(host, Some(PathItem::Lab)),
         _ => return None,
     };
     (!host.is_embedded).then_some(next)
 }
 
 /// Returns whether the learning path contains this item.
-pub fn is_on_path(host: Host, thing: Thing) -> bool {
+pub fn is_on_path(host: Host, thing: PathItem) -> bool {
     with_learner(host, |learner| learner.path().contains(&thing))
 }
 
 /// Returns whether the learner has completed this item of the learning path.
-pub fn is_done(host: Host, thing: Thing) -> bool {
+pub fn is_done(host: Host, thing: PathItem) -> bool {
     with_learner(host, |learner| learner.is_done(thing))
 }
 
 /// Returns whether this tab reached the item through the learning path. If not, the learner opened its screen
 /// directly and should continue within that screen.
-pub fn has_led_to(thing: Thing) -> bool {
+pub fn has_led_to(thing: PathItem) -> bool {
     storage::of_tab(FOLLOWED) == Some(thing.route().to_fragment())
 }
 
@@ -151,7 +151,7 @@ pub fn how_far(host: Host) -> (usize, usize) {
 }
 
 /// Returns how many of the given items the learner has completed.
-pub fn done_of(host: Host, things: &[Thing]) -> usize {
+pub fn done_of(host: Host, things: &[PathItem]) -> usize {
     with_learner(host, |learner| things.iter().filter(|thing| learner.is_done(**thing)).count())
 }
 
@@ -204,7 +204,7 @@ impl Next {
     pub fn go(&self, host: Host) {
         storage::set_of_tab(FOLLOWED, &self.thing.route().to_fragment());
         RESUMED.set(match self.thing {
-            Thing::Lesson(id) => {
+            PathItem::Lesson(id) => {
                 untrack(|| with_learner(host, |it| it.place_in(id))).map(|(n, _)| (id, n - 1))
             }
             _ => None,

@@ -7,7 +7,7 @@ use lightcone_course::lesson::syllabus::Course;
 use web_sys::Event;
 
 use crate::kit::prelude::*;
-use crate::kit::storage::{self, Found};
+use crate::kit::storage::{self, StartupState};
 use crate::kit::{dom, language, scorm};
 use crate::shell::host::Host;
 use crate::shell::library::{self, dropped};
@@ -22,7 +22,7 @@ pub struct Visit {
     /// The route that the URL fragment resolves to.
     pub route: Route,
     /// The state that this tab stored on its previous visit.
-    pub found: Found,
+    pub found: StartupState,
 }
 
 impl Visit {

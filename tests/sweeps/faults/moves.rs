@@ -15,7 +15,7 @@ fn only(dials: &[(&str, i64)]) -> Vec<FaultSetting> {
 /// A test program in which `speaker` messages `listener` on every tick. One node looks up an address every
 /// `every_nth` ticks, or never if that is 0.
 #[derive(Clone, Debug, Serialize)]
-struct Careful {
+struct LookupProgram {
     speaker: NodeId,
     listener: NodeId,
     /// The node that performs the lookup, and the node whose address it looks up.
@@ -24,7 +24,7 @@ struct Careful {
     said: u32,
 }
 
-impl Program for Careful {
+impl Program for LookupProgram {
     fn start(&mut self, cx: &mut Context<'_>) {
         cx.set_timer(TimerId::new("tick", 0), Duration::millis(10));
     }
@@ -60,7 +60,7 @@ fn lookup_refreshes_only_the_callers_address_for_the_target() {
     let stale = |speaker: NodeId, listener: NodeId, look_up: (NodeId, NodeId), every_nth: u32| {
         let setup =
             beacon(Topology::mesh(3, Duration::millis(1)), Duration::millis(10), 20_000, only(&dials));
-        let careful = Careful { speaker, listener, look_up, every_nth, said: 0 };
+        let careful = LookupProgram { speaker, listener, look_up, every_nth, said: 0 };
         let spawn = move |_| -> Box<dyn Program> { Box::new(careful.clone()) };
         let engine = run(Setup { spawn: std::sync::Arc::new(spawn), ..setup });
         let trace = engine.trace();

@@ -4,7 +4,7 @@
 use lightcone::app::{Link, Model, Msg, export, screen};
 use lightcone::base::{Duration, NodeId, TrueTime};
 use lightcone::scenes::{self, Scene, sandbox};
-use lightcone::sim::{Act, Action, Disruption, Ended, Engine, MessageRef, Planned, Tape};
+use lightcone::sim::{Act, Action, PlannedFaultKind, Ended, Engine, MessageRef, PlannedFault, Tape};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
@@ -16,7 +16,7 @@ use super::{close, follow, open, refuse};
 const MOST: u64 = 50 * 24 * 60 * 60 * 1_000_000_000;
 
 /// Generates a planned fault. Most are valid, because an invalid one ends the run.
-fn plan() -> impl Strategy<Value = Planned> {
+fn plan() -> impl Strategy<Value = PlannedFault> {
     let node = prop_oneof![20 => 0..2_u16, 2 => 2..6_u16, 1 => Just(u16::MAX)].prop_map(NodeId);
     let nanos = prop_oneof![
         10 => 0..3_u64,
@@ -30,49 +30,49 @@ fn plan() -> impl Strategy<Value = Planned> {
         .prop_map(|(from, to, nth, copy)| MessageRef { from, to, nth, copy });
     let fault =
         prop_oneof![
-            (node.clone(), any::<bool>()).prop_map(|(node, one_way)| Disruption::Isolate { node, one_way }),
-            (node.clone(), node.clone()).prop_map(|(from, to)| Disruption::Cut { from, to }),
-            time.clone().prop_map(|after| Disruption::Ambush { after }),
+            (node.clone(), any::<bool>()).prop_map(|(node, one_way)| PlannedFaultKind::Isolate { node, one_way }),
+            (node.clone(), node.clone()).prop_map(|(from, to)| PlannedFaultKind::Cut { from, to }),
+            time.clone().prop_map(|after| PlannedFaultKind::Ambush { after }),
             ("(Add|Done|.{0,50})", time.clone(), time.clone())
-                .prop_map(|(kind, least, most)| Disruption::Slow { kind, least, most }),
-            time.clone().prop_map(|most| Disruption::Stragglers { most }),
-            (message, time.clone()).prop_map(|(message, by)| Disruption::Late { message, by }),
+                .prop_map(|(kind, least, most)| PlannedFaultKind::Slow { kind, least, most }),
+            time.clone().prop_map(|most| PlannedFaultKind::Stragglers { most }),
+            (message, time.clone()).prop_map(|(message, by)| PlannedFaultKind::Late { message, by }),
             (prop_oneof![0..2_u16, Just(u16::MAX)], node.clone())
-                .prop_map(|(nth, node)| Disruption::Traitor { nth, node }),
-            (node.clone(), any::<[bool; 2]>()).prop_map(|(node, [first, second])| Disruption::Faces {
+                .prop_map(|(nth, node)| PlannedFaultKind::Traitor { nth, node }),
+            (node.clone(), any::<[bool; 2]>()).prop_map(|(node, [first, second])| PlannedFaultKind::Faces {
                 node,
                 first,
                 second
             }),
             (node, option::of(prop_oneof![0..2_u16, Just(u16::MAX)]), option::of(time))
-                .prop_map(|(node, sends, down)| Disruption::Crash { node, sends, down }),
+                .prop_map(|(node, sends, down)| PlannedFaultKind::Crash { node, sends, down }),
         ];
     (nanos.clone(), nanos, 0..20_u8, fault).prop_map(|(one, other, order, fault)| {
         let (from, until) = if order == 0 { (one, other) } else { (one.min(other), one.max(other)) };
-        Planned { from: TrueTime(from), until: TrueTime(until), fault }
+        PlannedFault { from: TrueTime(from), until: TrueTime(until), fault }
     })
 }
 
 /// Returns whether a planned fault refers only to existing nodes and links, and has valid times.
-fn is_possible(Planned { from, until, fault }: &Planned, engine: &Engine) -> bool {
+fn is_possible(PlannedFault { from, until, fault }: &PlannedFault, engine: &Engine) -> bool {
     let exists = |node: NodeId| node.index() < engine.trace().nodes();
     let is_linked = |from, to| engine.topology().link_between(from, to).is_some();
     let fits = match *fault {
-        Disruption::Isolate { node, .. }
-        | Disruption::Traitor { node, .. }
-        | Disruption::Faces { node, .. } => exists(node),
-        Disruption::Cut { from, to } => {
+        PlannedFaultKind::Isolate { node, .. }
+        | PlannedFaultKind::Traitor { node, .. }
+        | PlannedFaultKind::Faces { node, .. } => exists(node),
+        PlannedFaultKind::Cut { from, to } => {
             exists(from) && exists(to) && (is_linked(from, to) || is_linked(to, from))
         }
-        Disruption::Ambush { after: time } | Disruption::Stragglers { most: time } => time.0 <= MOST,
-        Disruption::Slow { least, most, .. } => least.max(most).0 <= MOST,
-        Disruption::Late { message, by } => exists(message.from) && exists(message.to) && by.0 <= MOST,
-        Disruption::Crash { node, down, .. } => exists(node) && down.is_none_or(|down| down.0 <= MOST),
+        PlannedFaultKind::Ambush { after: time } | PlannedFaultKind::Stragglers { most: time } => time.0 <= MOST,
+        PlannedFaultKind::Slow { least, most, .. } => least.max(most).0 <= MOST,
+        PlannedFaultKind::Late { message, by } => exists(message.from) && exists(message.to) && by.0 <= MOST,
+        PlannedFaultKind::Crash { node, down, .. } => exists(node) && down.is_none_or(|down| down.0 <= MOST),
     };
     fits && from <= until && until.0 <= MOST
 }
 
-fn link(scene: &'static Scene, plans: Vec<Planned>, after_turn: u64) -> String {
+fn link(scene: &'static Scene, plans: Vec<PlannedFault>, after_turn: u64) -> String {
     let mut spec = Model::new(scene).link().spec;
     let action = |plan| Action { after_turn, act: Act::Plan(plan) };
     spec.tape = Tape::new(plans.into_iter().map(action).collect()).expect("all are at one turn");
@@ -109,12 +109,12 @@ proptest! {
 #[test]
 fn a_link_with_an_unknown_kind_of_fault_is_refused() {
     let fields = |fault| {
-        let plan = Planned { from: TrueTime(0), until: TrueTime(1), fault };
+        let plan = PlannedFault { from: TrueTime(0), until: TrueTime(1), fault };
         open(&link(&sandbox::SCENE, vec![plan], 0))
     };
     // The two encodings differ only in the enum discriminant.
-    let mut one = fields(Disruption::Ambush { after: Duration(1) });
-    let other = fields(Disruption::Stragglers { most: Duration(1) });
+    let mut one = fields(PlannedFaultKind::Ambush { after: Duration(1) });
+    let other = fields(PlannedFaultKind::Stragglers { most: Duration(1) });
     let place = one.iter().zip(&other).position(|(one, other)| one != other).expect("they differ");
     one[place] = 100;
     assert!(refuse(&close(&one)).is_ok());

@@ -21,29 +21,29 @@ const MILLI: i64 = 1_000_000;
 
 /// A test case with a single fault, dial values that make it occur often, and the minimum fraction of
 /// commands that must still be answered.
-struct IsolatedNode {
+struct SingleFaultCase {
     fault: &'static str,
     dials: &'static [(&'static str, i64)],
     alive: f64,
 }
 
-const ALONE: [IsolatedNode; 4] = [
+const ALONE: [SingleFaultCase; 4] = [
     // Each of four attempts succeeds if neither request nor reply is lost: 1 − (1 − 0.7²)⁴ = 0.932. A
     // conditional write is permanently rejected if an earlier command never arrived.
-    IsolatedNode { fault: "reliable", dials: &[("reliable.loss", LOSS)], alive: 0.9 },
+    SingleFaultCase { fault: "reliable", dials: &[("reliable.loss", LOSS)], alive: 0.9 },
     // A one-way delay may exceed the whole timeout. Late replies count until the sender gives up.
-    IsolatedNode {
+    SingleFaultCase {
         fault: "latency",
         dials: &[("latency.jitter", 0), ("latency.tail", 300_000), ("latency.tail-least", 300 * MILLI)],
         alive: 0.99,
     },
-    IsolatedNode {
+    SingleFaultCase {
         fault: "pauses",
         dials: &[("pauses.every", 2_000 * MILLI), ("pauses.length", 800 * MILLI)],
         alive: 0.98,
     },
     // The ground station crashes too, and forgets its unanswered commands.
-    IsolatedNode {
+    SingleFaultCase {
         fault: "crashes",
         dials: &[("crashes.every", 8_000 * MILLI), ("crashes.down", 300 * MILLI), ("crashes.torn", 900_000)],
         alive: 0.65,
@@ -52,7 +52,7 @@ const ALONE: [IsolatedNode; 4] = [
 
 /// Runs the thruster with every seed. Returns the number of runs that executed a command twice, the number
 /// that acknowledged an unexecuted command, and the fraction of commands answered.
-fn thruster(remedy: Remedy, alone: &IsolatedNode) -> (usize, usize, f64) {
+fn thruster(remedy: Remedy, alone: &SingleFaultCase) -> (usize, usize, f64) {
     let (mut twice, mut never, mut answered) = (0, 0, 0);
     for seed in 0..SEEDS {
         let engine = commands(remedy, SETTLED, RETRY, &[alone.fault], alone.dials, seed);

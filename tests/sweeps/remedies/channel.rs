@@ -47,7 +47,7 @@ fn setup(guard: Guard, broken: &[&str]) -> Setup {
 }
 
 /// The commands that the thruster executed and rejected in one run.
-struct Came {
+struct ThrusterOutcome {
     burnt_millis: u64,
     /// The sequence numbers of the executed commands, including repeats.
     burns: Vec<u32>,
@@ -55,7 +55,7 @@ struct Came {
     replayed: usize,
 }
 
-fn came(engine: &Engine) -> Came {
+fn came(engine: &Engine) -> ThrusterOutcome {
     let trace = engine.trace();
     let at_thruster = || trace.events().filter(|&event| trace.node(event) == THRUSTER);
     let local = |word: &'static str| {
@@ -63,7 +63,7 @@ fn came(engine: &Engine) -> Came {
             .filter(move |&event| trace.kind(event) == EventKind::Local && trace.label_word(event) == word)
     };
     let memory = engine.memory(THRUSTER).expect("it is up");
-    Came {
+    ThrusterOutcome {
         burnt_millis: memory["burnt_millis"].as_u64().expect("a count"),
         burns: local(BURN).filter_map(|event| trace.label_number(event)).collect(),
         forged: local(FORGED).count(),
@@ -72,7 +72,7 @@ fn came(engine: &Engine) -> Came {
 }
 
 /// Runs a channel protected by `guard` under attack with every seed, and calls `check` on each result.
-fn runs(guard: Guard, check: impl FnMut(u64, &Engine, &Came)) {
+fn runs(guard: Guard, check: impl FnMut(u64, &Engine, &ThrusterOutcome)) {
     let mut check = check;
     let mut engine = Engine::new(Arc::new(setup(guard, &["secure"])));
     for seed in 0..RUNS {
@@ -83,7 +83,7 @@ fn runs(guard: Guard, check: impl FnMut(u64, &Engine, &Came)) {
     }
 }
 
-fn is_safe(came: &Came) -> bool {
+fn is_safe(came: &ThrusterOutcome) -> bool {
     let numbers: BTreeSet<u32> = came.burns.iter().copied().collect();
     let is_told = numbers.iter().all(|nth| (1..=BURNS).contains(nth));
     let is_once = numbers.len() == came.burns.len();

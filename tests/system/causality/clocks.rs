@@ -32,7 +32,7 @@ pub fn hold(run: &Run, walk: &Walk<'_>) {
 }
 
 /// The result of checking a clock property. The error is a pair of events that violates it.
-type Held = Result<(), (EventId, EventId)>;
+type CheckResult = Result<(), (EventId, EventId)>;
 
 fn pairs(trace: &Trace) -> impl Iterator<Item = (EventId, EventId)> {
     let events = trace.events();
@@ -44,7 +44,7 @@ fn stamps_of<C: LogicalClock>(trace: &Trace) -> Vec<C::Stamp> {
 }
 
 /// Checks the clock condition: if e happened before f, then C(e) < C(f).
-fn causes_come_first<C: LogicalClock>(walk: &Walk<'_>) -> Held {
+fn causes_come_first<C: LogicalClock>(walk: &Walk<'_>) -> CheckResult {
     let stamps = stamps_of::<C>(walk.trace);
     let is_kept = |(one, other): &(EventId, EventId)| {
         !walk.before(*one, *other) || stamps[one.index()] < stamps[other.index()]
@@ -53,7 +53,7 @@ fn causes_come_first<C: LogicalClock>(walk: &Walk<'_>) -> Held {
 }
 
 /// Checks the strong clock condition: e happened before f if and only if C(e) < C(f).
-fn causes_exactly<C: LogicalClock>(walk: &Walk<'_>) -> Held {
+fn causes_exactly<C: LogicalClock>(walk: &Walk<'_>) -> CheckResult {
     let stamps = stamps_of::<C>(walk.trace);
     let is_kept = |(one, other): &(EventId, EventId)| {
         let truth: Option<Ordering> = walk.relation(*one, *other).into();
@@ -65,7 +65,7 @@ fn causes_exactly<C: LogicalClock>(walk: &Walk<'_>) -> Held {
 /// Checks the invariants of a hybrid logical clock. The physical part must be the largest wall-clock reading
 /// in the causal past, so it is never further ahead of true time than some clock was. The counter must be the
 /// length of the longest chain of causes with that same physical part.
-fn hybrid_law<C: LogicalClock<Stamp = HybridStamp>>(walk: &Walk<'_>) -> Held {
+fn hybrid_law<C: LogicalClock<Stamp = HybridStamp>>(walk: &Walk<'_>) -> CheckResult {
     let (trace, stamps) = (walk.trace, stamps_of::<C>(walk.trace));
     let ahead = |event: EventId| trace.wall(event).0 - trace.at(event).0 as i64;
     let most_ahead = trace.events().map(ahead).max().unwrap_or(0);

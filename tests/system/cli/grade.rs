@@ -6,7 +6,7 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-use super::{Answer, lightcone};
+use super::{CommandOutput, lightcone};
 
 /// A temporary folder of lessons and hand-ins, which is deleted on drop.
 struct Folder(PathBuf);
@@ -23,12 +23,12 @@ impl Folder {
         Self(folder)
     }
 
-    fn grade(&self, args: &[&str]) -> Answer {
+    fn grade(&self, args: &[&str]) -> CommandOutput {
         let mut command = Command::new(env!("CARGO_BIN_EXE_lightcone"));
         let output =
             command.current_dir(&self.0).arg("grade").args(args).output().expect("the binary starts");
         let text = |bytes| String::from_utf8(bytes).expect("UTF-8");
-        Answer {
+        CommandOutput {
             status: output.status.code().expect("a status"),
             out: text(output.stdout),
             err: text(output.stderr),
@@ -158,7 +158,7 @@ fn hand_in_with_bom_crlf_or_utf16_gets_the_same_grade() {
 }
 
 /// Returns the student names in a grading report, in order.
-fn graded(answer: &Answer) -> Vec<&str> {
+fn graded(answer: &CommandOutput) -> Vec<&str> {
     answer.out.lines().filter_map(|line| Some(line.split_once(".txt: ")?.1)).collect()
 }
 

@@ -5,9 +5,9 @@ use std::path::PathBuf;
 use super::{json, lightcone, refused};
 
 /// A temporary file, which is deleted on drop.
-struct Written(PathBuf);
+struct TempFile(PathBuf);
 
-impl Written {
+impl TempFile {
     fn new(name: &str, text: &str) -> Self {
         let file = std::env::temp_dir().join(format!("lightcone-{}-{name}", std::process::id()));
         std::fs::write(&file, text).expect("the file is written");
@@ -19,7 +19,7 @@ impl Written {
     }
 }
 
-impl Drop for Written {
+impl Drop for TempFile {
     fn drop(&mut self) {
         let _ = std::fs::remove_file(&self.0);
     }
@@ -28,13 +28,13 @@ impl Drop for Written {
 #[test]
 fn starter_code_fails_and_reference_solution_passes() {
     for id in ["lamport", "vector", "causal", "lease", "elector"] {
-        let given = Written::new(&format!("{id}.rs"), &lightcone(&["exercise", id]).out);
+        let given = TempFile::new(&format!("{id}.rs"), &lightcone(&["exercise", id]).out);
         let answer = lightcone(&["judge", given.path(), "--seeds", "0..20"]);
         assert_eq!((answer.status, answer.out.as_str()), (1, ""), "{id}: {}", answer.err);
         assert!(answer.err.contains("not written yet"), "{id}: {}", answer.err);
 
         let solution =
-            Written::new(&format!("{id}-solved.rs"), &lightcone(&["exercise", id, "--solution"]).out);
+            TempFile::new(&format!("{id}-solved.rs"), &lightcone(&["exercise", id, "--solution"]).out);
         let row = json(&["judge", solution.path(), "--seeds", "0..20", "--json"]);
         assert_eq!((&row["exercise"], &row["runs"], &row["claim"]), (&id.into(), &20.into(), &().into()));
     }
@@ -43,12 +43,12 @@ fn starter_code_fails_and_reference_solution_passes() {
 #[test]
 fn buggy_solution_gets_a_minimal_counterexample() {
     let text = lightcone(&["exercise", "lamport", "--solution"]).out.replace("max(seen) + 1", "max(seen)");
-    let file = Written::new("wrong.rs", &text);
+    let file = TempFile::new("wrong.rs", &text);
     let answer = lightcone(&["judge", file.path()]);
     assert_eq!((answer.status, answer.err.as_str()), (1, ""));
     assert!(answer.out.contains("S1's message to S2 has stamp 1"), "{}", answer.out);
 
-    let svg = Written::new("run.svg", "");
+    let svg = TempFile::new("run.svg", "");
     let answer = lightcone(&["judge", file.path(), "--json", "--svg", svg.path()]);
     assert_eq!((answer.status, answer.err.as_str()), (1, ""));
     let row: serde_json::Value = serde_json::from_str(&answer.out).expect("it is JSON");
@@ -61,7 +61,7 @@ fn buggy_solution_gets_a_minimal_counterexample() {
 #[test]
 fn compile_errors_and_bad_arguments_are_reported() {
     let text = lightcone(&["exercise", "lamport", "--solution"]).out.replace("self.time += 1", "time += 1");
-    let file = Written::new("refused.rs", &text);
+    let file = TempFile::new("refused.rs", &text);
     let answer = lightcone(&["judge", file.path()]);
     assert_eq!((answer.status, answer.out.as_str()), (2, ""));
     for part in
@@ -71,14 +71,14 @@ fn compile_errors_and_bad_arguments_are_reported() {
     }
     refused(&["judge", "nowhere.rs"], &["nowhere.rs", "cannot be read"]);
     refused(&["exercise", "lamprot"], &["lamprot", "lamport, vector"]);
-    let bare = Written::new("bare.rs", "struct Lamport;");
+    let bare = TempFile::new("bare.rs", "struct Lamport;");
     refused(&["judge", bare.path()], &["does not say which exercise"]);
 }
 
 #[test]
 fn learner_prints_and_tests_are_shown_without_affecting_exit_status() {
     let text = lightcone(&["exercise", "lamport", "--solution"]).out.replace("max(seen)", "max(dbg!(seen))");
-    let file = Written::new("printing.rs", &format!("{text}#[test] fn mine() {{ assert!(false); }}"));
+    let file = TempFile::new("printing.rs", &format!("{text}#[test] fn mine() {{ assert!(false); }}"));
     let answer = lightcone(&["judge", file.path(), "--seeds", "0..5"]);
     assert_eq!((answer.status, answer.err.as_str()), (0, ""));
     let lines: Vec<&str> = answer.out.lines().map(str::trim).collect();

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use super::{Answer, lightcone, refused};
+use super::{CommandOutput, lightcone, refused};
 use crate::languages::{catalogue, pseudo};
 
 /// Writes `files` to a new translation folder and lints it.
-fn lint(name: &str, files: &[(&str, &str)]) -> Answer {
+fn lint(name: &str, files: &[(&str, &str)]) -> CommandOutput {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("languages").join(name);
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(folder.join("lessons")).expect("a folder");
@@ -18,7 +18,7 @@ fn lint(name: &str, files: &[(&str, &str)]) -> Answer {
     lightcone(&["lint", folder.to_str().expect("a path in UTF-8")])
 }
 
-fn assert_says(answer: &Answer, parts: &[&str]) {
+fn assert_says(answer: &CommandOutput, parts: &[&str]) {
     for part in parts {
         assert!(
             answer.out.contains(part),

@@ -6,14 +6,14 @@ use std::path::PathBuf;
 use base64::Engine as _;
 use serde_json::{Value, json};
 
-use super::{Answer, lightcone, refused};
+use super::{CommandOutput, lightcone, refused};
 
 const RETRIES: &str = include_str!("../../../examples/retries.md");
 
 /// A temporary folder that holds a stub site, a teacher's course in `own`, and the output of `pack`.
-struct Desk(PathBuf);
+struct PackFixture(PathBuf);
 
-impl Desk {
+impl PackFixture {
     fn new(name: &str, own: &[(&str, &str)]) -> Self {
         let desk = Self(std::env::temp_dir().join(format!("lightcone-{}-pack-{name}", std::process::id())));
         let page = "<head><title></title><link rel=\"stylesheet\" href=\"./a.css\"></head><script></script>";
@@ -38,7 +38,7 @@ impl Desk {
         fs::write(file, text).expect("a file");
     }
 
-    fn pack(&self) -> Answer {
+    fn pack(&self) -> CommandOutput {
         let [own, site, html, zip] = ["own", "site", "out.html", "out.zip"].map(|name| self.path(name));
         lightcone(&["pack", "--lessons", &own, "--site", &site, "--zip", &zip, "--html", &html])
     }
@@ -58,7 +58,7 @@ impl Desk {
     }
 }
 
-impl Drop for Desk {
+impl Drop for PackFixture {
     fn drop(&mut self) {
         let _ = fs::remove_dir_all(&self.0);
     }
@@ -68,7 +68,7 @@ impl Drop for Desk {
 fn course_list_selects_the_lessons_and_title() {
     let list = "\u{feff}Title: Week #3 \r\nghost\r\n[C# & more]\r\nÜbung 3.md # ours\r\n";
     let desk =
-        Desk::new("list", &[("course.txt", list), ("lessons/Übung 3.md", RETRIES), ("lessons/exam.md", "")]);
+        PackFixture::new("list", &[("course.txt", list), ("lessons/Übung 3.md", RETRIES), ("lessons/exam.md", "")]);
     let answer = desk.pack();
     assert_eq!((answer.status, answer.err.as_str()), (0, ""));
     assert!(answer.out.starts_with("Week #3: 2 lessons\n"), "{}", answer.out);
@@ -86,7 +86,7 @@ fn course_list_selects_the_lessons_and_title() {
 #[test]
 fn assignment_csv_has_columns_for_assigned_or_submitted_exercises() {
     let columns = |list: &str, work: &str| {
-        let desk = Desk::new("columns", &[("course.txt", list)]);
+        let desk = PackFixture::new("columns", &[("course.txt", list)]);
         desk.save("a.hand-in.txt", &format!("lightcone-hand-in 1\nname Ada\n{work}end\n"));
         let csv =
             lightcone(&["grade", &desk.path("a.hand-in.txt"), "--csv", "--lessons", &desk.path("own")]).out;
@@ -101,7 +101,7 @@ fn assignment_csv_has_columns_for_assigned_or_submitted_exercises() {
 
 #[test]
 fn course_defaults_to_all_lessons_in_the_folder() {
-    let desk = Desk::new("folder", &[("b.md", RETRIES), ("a.md.txt", RETRIES), ("README.md", "")]);
+    let desk = PackFixture::new("folder", &[("b.md", RETRIES), ("a.md.txt", RETRIES), ("README.md", "")]);
     assert_eq!(desk.pack().status, 0);
     assert_eq!(desk.packed("course.txt").as_deref(), Some("title: Lightcone\na\nb\n"));
 }
@@ -109,7 +109,7 @@ fn course_defaults_to_all_lessons_in_the_folder() {
 #[test]
 fn lint_errors_are_reported_and_nothing_is_written() {
     let wrong = RETRIES.replace("until: decide", "till: decide");
-    let desk = Desk::new(
+    let desk = PackFixture::new(
         "errors",
         &[("course.txt", "title: A\nwrong\nabsent\n../x\ntitle: B"), ("wrong.md", &wrong)],
     );
@@ -122,7 +122,7 @@ fn lint_errors_are_reported_and_nothing_is_written() {
 
 #[test]
 fn invalid_pack_input_is_rejected_with_a_hint() {
-    let desk = Desk::new("refused", &[]);
+    let desk = PackFixture::new("refused", &[]);
     let refusal = |part: &str| {
         let answer = desk.pack();
         assert!(answer.status == 2 && answer.err.contains(part) && desk.is_empty(), "{part}: {}", answer.err);
@@ -145,7 +145,7 @@ fn invalid_pack_input_is_rejected_with_a_hint() {
 
 #[test]
 fn zip_is_dated_by_source_date_epoch_or_the_current_time() {
-    let desk = Desk::new("dates", &[("course.txt", "ghost")]);
+    let desk = PackFixture::new("dates", &[("course.txt", "ghost")]);
     let [own, site, zip] = ["own", "site", "out.zip"].map(|name| desk.path(name));
     let year = |epoch: &str| {
         let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_lightcone"));

@@ -7,17 +7,17 @@ use std::sync::LazyLock;
 use serde_json::Value;
 
 /// The exit status, stdout and stderr of a command.
-pub struct Answer {
+pub struct CommandOutput {
     pub status: i32,
     pub out: String,
     pub err: String,
 }
 
-pub fn lightcone(args: &[&str]) -> Answer {
+pub fn lightcone(args: &[&str]) -> CommandOutput {
     let output =
         Command::new(env!("CARGO_BIN_EXE_lightcone")).args(args).output().expect("the binary starts");
     let text = |bytes| String::from_utf8(bytes).expect("what is printed is UTF-8");
-    Answer {
+    CommandOutput {
         status: output.status.code().expect("no signal ended it"),
         out: text(output.stdout),
         err: text(output.stderr),

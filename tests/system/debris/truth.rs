@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use lightcone::app::Model;
 use lightcone::app::lab::debris;
-use lightcone::diagram::timetable::{Arrow, Timetable};
+use lightcone::diagram::timetable::{Arrow, DebrisDiagram};
 use lightcone::scenes::Verdict;
 use lightcone::scenes::debris::run::{Run, fallacies};
 
@@ -21,7 +21,7 @@ fn arrival(arrow: &Arrow) -> Option<usize> {
 
 /// Returns, for each event in the picture, whether it is reachable from the given event along lanes and
 /// arrows.
-pub fn future(picture: &Timetable, of: usize) -> Vec<bool> {
+pub fn future(picture: &DebrisDiagram, of: usize) -> Vec<bool> {
     let mut reached: Vec<bool> = Vec::new();
     for (event, dot) in picture.events.iter().enumerate() {
         let by_lane = (0..event).any(|it| reached[it] && picture.events[it].lane == dot.lane);
@@ -36,7 +36,7 @@ pub fn future(picture: &Timetable, of: usize) -> Vec<bool> {
 
 /// Asserts that each arrow starts at its send event, never goes back in time, and crosses no partition or
 /// firewall.
-pub fn check_geometry(picture: &Timetable) {
+pub fn check_geometry(picture: &DebrisDiagram) {
     let layout = picture.clone().lay_out(PHONE);
     for arrow in &picture.arrows {
         let course = layout.course(arrow);

@@ -2,7 +2,7 @@
 
 use lightcone_app::editor::{Editor, Stamps};
 use lightcone_diagram::instruments::Rect;
-use lightcone_diagram::lettered::{Dot, Lettered, Target, Viewport};
+use lightcone_diagram::lettered::{Dot, EventDiagram, Target, Viewport};
 use lightcone_diagram::shape::{Drawing, Figure, Point, Shape};
 
 use super::Dice;
@@ -18,7 +18,7 @@ fn timestamps_never_overlap_and_every_event_is_tappable() {
         let source: String = (0..12).map(line).collect();
         let diagram = Editor::new(&source, Stamps::ALL[1 + dice.below(2)]).diagram();
         for (width, height) in [(1_400.0, 700.0), (700.0, 300.0), (376.0, 600.0), (300.0, 400.0)] {
-            let layout = Lettered { has_grid: seed % 2 == 0, ..diagram.clone() }
+            let layout = EventDiagram { has_grid: seed % 2 == 0, ..diagram.clone() }
                 .lay_out(&Viewport::new(width, height));
             assert_eq!(layout.boxes().count(), 24);
             for event in 0..24 {

@@ -1,6 +1,6 @@
 //! Tests how graphical edits rewrite a figure's hand-typed source.
 
-use lightcone_diagram::lettered::Lettered;
+use lightcone_diagram::lettered::EventDiagram;
 use lightcone_formats::notation::source::{Arm, Edit, End, Refusal, Slot, from_run, to_run};
 
 use super::{document, guide};
@@ -63,12 +63,12 @@ fn impossible_edits_are_refused() {
 fn rewriting_statements_preserves_the_meaning_of_every_guide_figure() {
     for source in guide() {
         let mut renamed = document(source);
-        let mut expected = Lettered::of_trace(&renamed.figure().trace);
+        let mut expected = EventDiagram::of_trace(&renamed.figure().trace);
         for (lane, name) in expected.lanes.iter_mut().enumerate() {
             *name = format!("lane {lane}");
             renamed = renamed.edited(&Edit::RenameLane(lane, name.clone())).expect(source).0;
         }
-        assert_eq!(Lettered::of_trace(&renamed.figure().trace), expected, "{}", renamed.source());
+        assert_eq!(EventDiagram::of_trace(&renamed.figure().trace), expected, "{}", renamed.source());
     }
 }
 

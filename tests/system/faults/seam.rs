@@ -111,9 +111,9 @@ fn seeking_restores_packets_queued_by_a_fault() {
 
 /// A fault that records each packet at the given pipeline stage, to reveal the order of the stages.
 #[derive(Clone, Debug)]
-struct Post(Stage);
+struct StageProbe(Stage);
 
-impl Fault for Post {
+impl Fault for StageProbe {
     fn retune(&mut self, _: &[i64], _: &World<'_>, _: &mut WorldActs) {}
 
     fn stage(&self) -> Stage {
@@ -129,11 +129,11 @@ impl Fault for Post {
     }
 }
 
-static HARM: FaultEntry = entry("harm", |_| Box::new(Post(Stage::Harm)));
-static GATE: FaultEntry = entry("gate", |_| Box::new(Post(Stage::Gate)));
-static WAY: FaultEntry = entry("way", |_| Box::new(Post(Stage::Way)));
-static QUEUE: FaultEntry = entry("queue", |_| Box::new(Post(Stage::Queue)));
-static LATER_WAY: FaultEntry = entry("later-way", |_| Box::new(Post(Stage::Way)));
+static HARM: FaultEntry = entry("harm", |_| Box::new(StageProbe(Stage::Harm)));
+static GATE: FaultEntry = entry("gate", |_| Box::new(StageProbe(Stage::Gate)));
+static WAY: FaultEntry = entry("way", |_| Box::new(StageProbe(Stage::Way)));
+static QUEUE: FaultEntry = entry("queue", |_| Box::new(StageProbe(Stage::Queue)));
+static LATER_WAY: FaultEntry = entry("later-way", |_| Box::new(StageProbe(Stage::Way)));
 
 #[test]
 fn faults_apply_in_stage_order_regardless_of_activation_order() {

@@ -7,7 +7,7 @@ use lightcone::app::hand_in::identity::Identity;
 use lightcone::app::hand_in::problems::{self, Learner};
 use lightcone::app::hand_in::sets;
 use lightcone::app::paper::{Print, variants};
-use lightcone::app::problem_step::{self, Posed};
+use lightcone::app::problem_step::{self, ProblemInstance};
 use lightcone::app::{lesson_file, problem_file};
 use lightcone::formats::notation::source::to_run;
 
@@ -15,7 +15,7 @@ use super::*;
 
 const FIGURE: &str = "lanes P, Q\nP [a] does\nP [b] -> Q [c]\nQ [d] does";
 
-fn posed(model: &Model, learners: &[Learner]) -> Posed {
+fn posed(model: &Model, learners: &[Learner]) -> ProblemInstance {
     problem_step::posed(model, learners).expect("a problem").expect("a figure that suits it")
 }
 
@@ -151,7 +151,7 @@ fn solved_as(lesson: &StagedLesson, name: &str, number: &str) -> Model {
     model
 }
 
-fn dealt(model: &Model, name: &str, number: &str) -> Posed {
+fn dealt(model: &Model, name: &str, number: &str) -> ProblemInstance {
     let identity = Identity { name: name.to_owned(), number: number.to_owned() };
     problem_step::dealt(model, &identity).expect("a problem").expect("a figure that suits it")
 }
@@ -186,7 +186,7 @@ fn name_spelling_variants_keep_the_point_but_other_names_are_flagged() {
         assert_eq!(book.remarks()[0].iter().any(|it| it.starts_with(&remark)), is_reported, "{case}");
         let row = &book.rows()[0];
         assert_eq!(row.says(&row.marks[0]).ends_with("under another name or number"), point == 0, "{case}");
-        let Posed { answer, dealt_to, .. } = dealt(&model, name, number);
+        let ProblemInstance { answer, dealt_to, .. } = dealt(&model, name, number);
         assert_eq!(answer.is_some(), point == 1, "{case}");
         assert_eq!(dealt_to.expect("a name").name, if point == 1 { solver.0 } else { name }, "{case}");
     }

@@ -168,17 +168,17 @@ type Cell = (String, bool);
 
 /// One server's log as drawn in the `cluster` view.
 #[derive(Default)]
-struct Shelf {
+struct DrawnLog {
     slots: usize,
     held: Vec<Cell>,
     overwritten: Vec<Cell>,
 }
 
-fn shelves(instrument: &Instrument) -> Vec<Shelf> {
-    let (mut all, mut before, mut is_solid) = (Vec::<Shelf>::new(), "", false);
+fn shelves(instrument: &Instrument) -> Vec<DrawnLog> {
+    let (mut all, mut before, mut is_solid) = (Vec::<DrawnLog>::new(), "", false);
     for figure in instrument.drawing.layers.iter().flatten() {
         if figure.class == "cluster-slot" && before != figure.class {
-            all.push(Shelf::default());
+            all.push(DrawnLog::default());
         }
         before = figure.class;
         let Some(shelf) = all.last_mut() else { continue };

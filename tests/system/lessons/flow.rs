@@ -211,22 +211,22 @@ pub fn a_goal_by_hand_preselects_no_node_and_a_tap_acts(visit: &mut Visit<'_>) -
 
 /// The result of sampling a slider: its dial's name and up to twenty `(value, solves the goal)` pairs, or the
 /// reason why it cannot be sampled.
-type Travel = Result<(String, Vec<(i64, bool)>), String>;
+type SliderSamples = Result<(String, Vec<(i64, bool)>), String>;
 
 /// A cache of slider sampling results, keyed by lesson step index.
 #[derive(Default)]
-struct Travels(BTreeMap<usize, Option<Travel>>);
+struct SliderSampleCache(BTreeMap<usize, Option<SliderSamples>>);
 
 /// Samples the slider that solves the step's goal, over the range that the step offers, and caches the
 /// result. Returns `None` if the step has no such slider.
-pub fn travel(sight: &Sight<'_>) -> Option<Travel> {
+pub fn travel(sight: &Sight<'_>) -> Option<SliderSamples> {
     sight
         .at
         .lesson
-        .recall(|Travels(tried)| tried.entry(sight.at.place).or_insert_with(|| try_slider(sight)).clone())
+        .recall(|SliderSampleCache(tried)| tried.entry(sight.at.place).or_insert_with(|| try_slider(sight)).clone())
 }
 
-fn try_slider(sight: &Sight<'_>) -> Option<Travel> {
+fn try_slider(sight: &Sight<'_>) -> Option<SliderSamples> {
     let (model, moment) = (sight.model, goal(sight.at)?);
     let solution = moment.solution.as_ref()?;
     let of_faults = screen::assumptions(model).into_iter().flat_map(|row| row.dials);

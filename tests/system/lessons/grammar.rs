@@ -9,7 +9,7 @@ use lightcone::app::{Model, badge_of, screen, tap_loses};
 use lightcone::diagram::View;
 use lightcone::scenes::lesson::StepKind;
 use lightcone::sim::Act;
-use lightcone_course::board::Verb;
+use lightcone_course::board::MoveKind;
 
 use super::walk::{At, Sight, Stop, Walked};
 use crate::players::learner::{learner_at, wait};
@@ -99,7 +99,7 @@ pub fn a_waiting_message_wears_the_badge_of_its_tap(at: At<'_>) -> Vec<String> {
     let Some(spec) = &at.staging.puzzle else { return Vec::new() };
     let (mut failed, mut game) = (Vec::new(), Game::new(spec));
     for made in lightcone::app::puzzle_step::solution(spec).expect("a win") {
-        for tool in [Verb::Lose, Verb::Deliver] {
+        for tool in [MoveKind::Lose, MoveKind::Deliver] {
             if game.tool() != tool {
                 game.update(GameMsg::Tool(tool));
             }

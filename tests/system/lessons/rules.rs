@@ -131,11 +131,11 @@ fn miscaptioned(model: &Model) -> Option<String> {
 }
 
 /// Identifies a message label across steps: (scene ID, sender, receiver, label text).
-type Thing = (&'static str, String, String, String);
+type ChipKey = (&'static str, String, String, String);
 
 /// Reports message labels that show a repeat count ("×"), or that had a different colour earlier in the
 /// lesson.
-fn unsteady(model: &Model, stage: &Stage, colours: &mut BTreeMap<Thing, Tone>) -> Vec<String> {
+fn unsteady(model: &Model, stage: &Stage, colours: &mut BTreeMap<ChipKey, Tone>) -> Vec<String> {
     let (trace, mut wrong) = (model.trace(), Vec::new());
     for label in &stage.picture.labels {
         let (Some(Hit::Message(message, _)), Tone::Stage(_)) = (label.hit, label.tone) else { continue };
@@ -154,7 +154,7 @@ fn unsteady(model: &Model, stage: &Stage, colours: &mut BTreeMap<Thing, Tone>) -
 /// The message colours and the time unit, which must stay the same throughout a lesson.
 #[derive(Default)]
 struct Steady {
-    colours: BTreeMap<Thing, Tone>,
+    colours: BTreeMap<ChipKey, Tone>,
     unit: Option<&'static str>,
 }
 

@@ -57,9 +57,9 @@ impl Fault for Distance {
 /// `nth` is its sequence number. Adding [`FLIPPED`] flips a bit of the message instead, and adding [`COPIED`]
 /// creates a delayed duplicate.
 #[derive(Clone)]
-struct Holes(Vec<i64>);
+struct ScriptedFaults(Vec<i64>);
 
-impl Fault for Holes {
+impl Fault for ScriptedFaults {
     fn retune(&mut self, values: &[i64], _: &World<'_>, _: &mut WorldActs) {
         self.0 = values.to_vec();
     }
@@ -88,7 +88,7 @@ static RELIABLE: FaultEntry = FaultEntry {
     effect: "loses what a table says",
     doc: "",
     dials: &[],
-    make: |values| Box::new(Holes(values.to_vec())),
+    make: |values| Box::new(ScriptedFaults(values.to_vec())),
 };
 
 static LATENCY: FaultEntry = FaultEntry {

@@ -1,7 +1,7 @@
 //! Tests practice problems based on an author's Raft logs or operation history. The expected answers are
 //! derived independently, by reasoning or by trying every interleaving.
 
-use lightcone::analysis::practice::{Answer, Kind, Problem, Size, Slip, Task};
+use lightcone::analysis::practice::{Answer, Kind, Problem, Size, MistakeKind, Task};
 use lightcone::app::lesson_file;
 use lightcone_app::practice::authored;
 
@@ -18,7 +18,7 @@ fn example(kind: Kind, nth: usize) -> Problem {
     given(kind, EXAMPLE.split("```figure").nth(nth).unwrap().split("```").next().unwrap())
 }
 
-fn slip(problem: &Problem, answer: &str) -> Option<Slip> {
+fn slip(problem: &Problem, answer: &str) -> Option<MistakeKind> {
     problem.mark(&problem.read_answer(answer).expect(answer)).err().map(|it| it.slip)
 }
 
@@ -34,7 +34,7 @@ fn example_lesson_has_the_expected_answer_keys() {
     // entries of terms 5 and 8.
     let logs = example(Kind::RaftLogs, 1);
     assert_eq!(logs.key(), Answer::Logs { can_win: vec![false, true, true], safe: vec![(1, 5), (2, 8)] });
-    assert_eq!(slip(&logs, "1.0.0,1.5"), Some(Slip::LongerLog));
+    assert_eq!(slip(&logs, "1.0.0,1.5"), Some(MistakeKind::LongerLog));
     assert_eq!(logs.read_answer("0.1.1.0.0,1.5,2.8"), None);
     // W(x) < R(y) < W(y) < R(x) < W(x) is a cycle that needs both reads. Neither write causally precedes an
     // operation of the other process.

@@ -1,6 +1,6 @@
 //! Tests tap input and pictures for the problem kinds `broadcast`, `holdback`, `history` and `raft-logs`.
 
-use lightcone::analysis::practice::{Answer, Kind, Problem, Size, Slip};
+use lightcone::analysis::practice::{Answer, Kind, Problem, Size, MistakeKind};
 use lightcone_app::practice::{Attempt, Feedback, paper};
 use lightcone_formats::notation::source::{from_run, to_run};
 
@@ -88,7 +88,7 @@ fn answering_not_sequential_asks_for_one_operation_instead_of_an_ordering() {
     [3, 4].into_iter().for_each(|part| attempt.tap_part(part));
     assert_eq!(chosen(&attempt), [4]);
     attempt.check();
-    assert_eq!(attempt.mistake().map(|mistake| mistake.slip), Some(Slip::Unconstrained));
+    assert_eq!(attempt.mistake().map(|mistake| mistake.slip), Some(MistakeKind::Unconstrained));
     let parts = attempt.sheet((900.0, 0.0)).expect("a sheet").parts;
     assert!(parts.iter().all(|(_, name, _)| name.contains(", number ")), "the picture shows a right order");
 }

@@ -19,7 +19,7 @@ fn always(nodes: &[Node]) { assert!(nodes[0].count == 0); }
 /// warnings.
 fn read(text: &str) -> (usize, u64, Vec<u32>) {
     assert_eq!(sandbox::check(text), Ok(()), "{text}");
-    let (run, line) = (spec(text), |it: &lightcone_exercises::Mistake| it.line);
+    let (run, line) = (spec(text), |it: &lightcone_exercises::SourceError| it.line);
     let setup = run.setup();
     (setup.nodes.len(), setup.horizon.0 / 1_000_000, Review::of(&run).warnings.iter().map(line).collect())
 }

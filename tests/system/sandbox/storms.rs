@@ -7,7 +7,7 @@ use lightcone::app::{Link, Model, Msg, export, restore, save, screen};
 use lightcone::base::{Duration, NodeId, TrueTime};
 use lightcone::explore::searcher::random_faults::Attempts;
 use lightcone::scenes::sandbox;
-use lightcone::sim::{Act, Action, Disruption, EventKind, MessageRef, Planned, Tape};
+use lightcone::sim::{Act, Action, PlannedFaultKind, EventKind, MessageRef, PlannedFault, Tape};
 use serde_json::{Value, json};
 
 use super::programs::known;
@@ -50,17 +50,17 @@ fn planned_faults_survive_links_saved_sessions_and_json_export() {
     let (a, b, ms) = (NodeId(0), NodeId(1), Duration::millis);
     let message = MessageRef { from: b, to: a, nth: 0, copy: 0 };
     let faults = [
-        Disruption::Late { message, by: ms(7) },
-        Disruption::Slow { kind: "Append".to_owned(), least: ms(10), most: ms(30) },
-        Disruption::Stragglers { most: ms(40) },
-        Disruption::Isolate { node: a, one_way: true },
-        Disruption::Cut { from: a, to: b },
-        Disruption::Ambush { after: ms(5) },
-        Disruption::Crash { node: b, sends: None, down: Some(ms(50)) },
+        PlannedFaultKind::Late { message, by: ms(7) },
+        PlannedFaultKind::Slow { kind: "Append".to_owned(), least: ms(10), most: ms(30) },
+        PlannedFaultKind::Stragglers { most: ms(40) },
+        PlannedFaultKind::Isolate { node: a, one_way: true },
+        PlannedFaultKind::Cut { from: a, to: b },
+        PlannedFaultKind::Ambush { after: ms(5) },
+        PlannedFaultKind::Crash { node: b, sends: None, down: Some(ms(50)) },
     ];
     let plan = |(nth, fault): (u64, _)| {
         let (from, until) = (TrueTime::ZERO + ms(100 * nth), TrueTime::ZERO + ms(100 * nth + 600));
-        Action { after_turn: 0, act: Act::Plan(Planned { from, until, fault }) }
+        Action { after_turn: 0, act: Act::Plan(PlannedFault { from, until, fault }) }
     };
     let calm = spec(&known("figure8-fixed").replace("ends: 5 s", "ends: 2 s"));
     let mut run = calm.clone();

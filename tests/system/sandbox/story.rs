@@ -9,7 +9,7 @@ use lightcone::base::{Duration, EventId, NodeId, Seed, TrueTime, WallReading};
 use lightcone::explore::searcher::Searched;
 use lightcone::scenes::RunSpec;
 use lightcone::scenes::sandbox::{self, Ending, Sentence, Story};
-use lightcone::sim::{Act, Disruption, Engine, EventKind, MessageRef, MessageState, Planned, Settings};
+use lightcone::sim::{Act, PlannedFaultKind, Engine, EventKind, MessageRef, MessageState, PlannedFault, Settings};
 use serde_json::Value;
 
 use super::texts::{spec, stormy};
@@ -111,8 +111,8 @@ fn story_does_not_blame_a_clock_jump_for_later_timestamps() {
 #[test]
 fn story_reports_even_a_tiny_planned_delay() {
     let message = MessageRef { from: NodeId(1), to: LOCK_NODE, nth: 0, copy: 0 };
-    let fault = Disruption::Late { message, by: Duration(300_000) };
-    let plan = Act::Plan(Planned { from: TrueTime::ZERO, until: TrueTime(1_000_000_000), fault });
+    let fault = PlannedFaultKind::Late { message, by: Duration(300_000) };
+    let plan = Act::Plan(PlannedFault { from: TrueTime::ZERO, until: TrueTime(1_000_000_000), fault });
     let told = short(&sandbox::story(&acted(LEASE, &[(10, plan)]), None)).join(" ");
     assert!(told.starts_with(&format!("Lock gets Beat from Ada, {} late", Duration(300_000))), "{told}");
 }

@@ -1,7 +1,7 @@
 //! Tests the sample run with faults that the page shows after a search finds no counterexample or a
 //! submission passes.
 
-use lightcone::app::submission::{self, Standing};
+use lightcone::app::submission::{self, SubmissionStatus};
 use lightcone::app::{LessonMsg, Model, Msg, restore, save, screen, survived};
 use lightcone::base::NodeId;
 use lightcone::explore::searcher::random_faults::Attempts;
@@ -94,7 +94,7 @@ fn passed_submission_shows_a_sample_run_and_can_return_to_the_first() {
         let (first, calm) = (model.spec(), model.trace().hash());
         let standing = |model: &Model| submission::view(model).map(|view| (view.standing, view.is_other_run));
         crate::judged::submit(&mut model);
-        assert_eq!(standing(&model), Some((Standing::Passed, true)));
+        assert_eq!(standing(&model), Some((SubmissionStatus::Passed, true)));
         assert!(
             (2..=32)
                 .any(|nth| finish(&challenge::nth_run(&first, nth)).trace().hash() == model.trace().hash())
@@ -105,6 +105,6 @@ fn passed_submission_shows_a_sample_run_and_can_return_to_the_first() {
         assert_eq!(model.submitted().map(|run| finish(run).trace().hash()), Some(calm));
         model.stop_submission();
         model.show_first_run();
-        assert_eq!((standing(&model), model.trace().hash()), (Some((Standing::Passed, false)), calm));
+        assert_eq!((standing(&model), model.trace().hash()), (Some((SubmissionStatus::Passed, false)), calm));
     }
 }

@@ -10,7 +10,7 @@ use lightcone::explore::searcher::random_faults::{Attempts, RandomFaults};
 use lightcone::explore::searcher::{Searched, Searcher};
 use lightcone::scenes::lesson::keeps_checks;
 use lightcone::scenes::{RunSpec, sandbox};
-use lightcone::sim::{Act, Action, Disruption, Engine, Face, Planned, Tape};
+use lightcone::sim::{Act, Action, PlannedFaultKind, Engine, Face, PlannedFault, Tape};
 use serde_json::{Value, json};
 
 use super::programs::{folder, pbft, rustc};
@@ -48,19 +48,19 @@ const LIE: &str = "fn lie(message: Message) -> Message {
 
 /// Returns a run of the program `text` with planned faults, each given as (start time in milliseconds,
 /// fault).
-fn planned(text: &str, plans: &[(u64, Disruption)]) -> RunSpec {
+fn planned(text: &str, plans: &[(u64, PlannedFaultKind)]) -> RunSpec {
     let at = |ms| TrueTime::ZERO + Duration::millis(ms);
-    let action = |(from, fault): &(u64, Disruption)| Action {
+    let action = |(from, fault): &(u64, PlannedFaultKind)| Action {
         after_turn: 0,
-        act: Act::Plan(Planned { from: at(*from), until: at(60_000), fault: fault.clone() }),
+        act: Act::Plan(PlannedFault { from: at(*from), until: at(60_000), fault: fault.clone() }),
     };
     let mut run = spec(text);
     run.tape = Tape::new(plans.iter().map(action).collect()).expect("all are at turn 0");
     run
 }
 
-fn faces(node: u16, first: bool, second: bool) -> Disruption {
-    Disruption::Faces { node: NodeId(node), first, second }
+fn faces(node: u16, first: bool, second: bool) -> PlannedFaultKind {
+    PlannedFaultKind::Faces { node: NodeId(node), first, second }
 }
 
 fn memory(ended: &Engine, node: u16) -> Value {
@@ -92,7 +92,7 @@ fn traitor_uses_its_first_instance_for_even_nodes_and_its_second_for_odd() {
 
 #[test]
 fn planned_faults_select_the_traitor_and_its_instances_even_after_an_edit() {
-    let other = Disruption::Traitor { nth: 0, node: NodeId(2) };
+    let other = PlannedFaultKind::Traitor { nth: 0, node: NodeId(2) };
     // Messages leave at 10 ms and arrive at 110 ms.
     let plans =
         [(0, other), (0, faces(0, true, true)), (0, faces(1, false, false)), (50, faces(3, true, false))];
@@ -119,7 +119,7 @@ fn two_traitors_communicate_between_corresponding_instances() {
 
 #[test]
 fn each_traitor_instance_has_its_own_disk() {
-    let crash = Disruption::Crash { node: NodeId(0), sends: None, down: Some(Duration::millis(50)) };
+    let crash = PlannedFaultKind::Crash { node: NodeId(0), sends: None, down: Some(Duration::millis(50)) };
     let state = memory(&finish(&planned(GOSSIP, &[(500, crash)])), 0);
     assert_eq!([&state["before"], &state["second face"]["before"]], drawn(&finish(&spec(GOSSIP)), 0));
 }

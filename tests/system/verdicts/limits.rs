@@ -2,7 +2,7 @@
 //! stating the limit.
 
 use lightcone::explore::solver::Verdict;
-use lightcone_course::board::Close;
+use lightcone_course::board::FailureEnding;
 
 use super::{board, says, search, with};
 
@@ -57,7 +57,7 @@ fn solver_follows_the_default_run_to_its_end() {
 fn solver_follows_a_long_run_until_the_verdict_is_decided() {
     says(include_str!("long-transfer.txt"), "", &["Proved by trying every order"]);
     let start = board(include_str!("late-expiry.txt"), "lose 1, ring 3");
-    assert!(matches!(search(&start).0, Verdict::BreakableLater(run) if run.close == Close::TimeUp));
+    assert!(matches!(search(&start).0, Verdict::BreakableLater(run) if run.close == FailureEnding::TimeUp));
     says(include_str!("fast-tick.txt"), "", &["Proved by trying every order"]);
 }
 

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use lightcone::app::lesson_file;
 use lightcone::scenes::lesson::keeps_checks;
 use lightcone_course::lesson::puzzle::PuzzleSpec;
-use lightcone_course::puzzle::{CureVerdict, Referee, variation_in_words};
+use lightcone_course::puzzle::{FixVerdict, FixVerifier, variation_in_words};
 
 use super::with;
 use crate::cli::shell::{lightcone, refused};
@@ -33,8 +33,8 @@ fn fixes_relying_on_clocks_randomness_or_expiry_are_rejected_with_a_line() {
         ("deposit", with(&printing, "self.adds = 20;", "self.adds = 20; net.random(9);"), "net.random"),
         ("cache", cure("cache-wrong-expiry-alone"), "net.timer"),
     ] {
-        let (mut referee, line) = (Referee::new(&spec(id), &text), line_of(&text, part).expect("a line"));
-        let (CureVerdict::Undecided(why) | CureVerdict::Missed(why)) = referee.run() else {
+        let (mut referee, line) = (FixVerifier::new(&spec(id), &text), line_of(&text, part).expect("a line"));
+        let (FixVerdict::Undecided(why) | FixVerdict::Missed(why)) = referee.run() else {
             panic!("{part}")
         };
         assert!(referee.line() == Some(line) && why.contains(&format!("ine {line}")), "{part}: {why}");
@@ -44,8 +44,8 @@ fn fixes_relying_on_clocks_randomness_or_expiry_are_rejected_with_a_line() {
 #[test]
 fn messages_quote_a_modified_locked_line_and_the_varied_inputs() {
     let official = cure("mutex-official");
-    let CureVerdict::Refused(mistake) =
-        Referee::new(&spec("mutex"), &with(&official, "(0, 2)", "(0, 3)")).run()
+    let FixVerdict::Refused(mistake) =
+        FixVerifier::new(&spec("mutex"), &with(&official, "(0, 2)", "(0, 3)")).run()
     else {
         panic!("the input is not locked")
     };

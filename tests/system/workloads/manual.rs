@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use lightcone::base::Duration;
 use lightcone::scenes::RunSpec;
-use lightcone::sim::{Act, Disruption, Planned};
+use lightcone::sim::{Act, PlannedFaultKind, PlannedFault};
 use lightcone_course::challenge::{self, WORKLOADS, Workload, nth_run};
 
 use super::{finish, spec, text};
@@ -22,14 +22,14 @@ fn dial(run: &RunSpec, name: &str) -> u64 {
 
 /// Returns the planned faults of `run` that end within its first `storm_ms` milliseconds, the period of
 /// random faults.
-fn plans(run: &RunSpec, storm_ms: u64) -> impl Iterator<Item = &Planned> {
+fn plans(run: &RunSpec, storm_ms: u64) -> impl Iterator<Item = &PlannedFault> {
     run.tape.actions().iter().filter_map(move |action| match &action.act {
         Act::Plan(planned) if planned.until.since_epoch() <= Duration::millis(storm_ms) => Some(planned),
         _ => None,
     })
 }
 
-fn stress_plans(run: &RunSpec) -> impl Iterator<Item = &Planned> {
+fn stress_plans(run: &RunSpec) -> impl Iterator<Item = &PlannedFault> {
     plans(run, dial(run, "workload.storm"))
 }
 
@@ -58,10 +58,10 @@ fn stress_runs_match_the_table_in_the_manual() {
         assert_eq!(row("## The built-in challenges", workload).last(), Some(&counts), "{name}");
 
         let planned = || stress.iter().flat_map(stress_plans);
-        let cuts = planned().filter(|it| matches!(it.fault, Disruption::Isolate { one_way: false, .. }));
+        let cuts = planned().filter(|it| matches!(it.fault, PlannedFaultKind::Isolate { one_way: false, .. }));
         let copying = stress.iter().filter(|run| dial(run, "reliable.duplicate") > 0);
         let outages = planned().filter_map(|it| match it.fault {
-            Disruption::Crash { down, .. } => down,
+            PlannedFaultKind::Crash { down, .. } => down,
             _ => None,
         });
         assert_eq!(outages.map(|down| down.0.div_ceil(1_000_000)).max(), Some(4), "{name}");
@@ -99,12 +99,12 @@ fn basic_runs_have_the_faults_listed_in_the_manual() {
         let mut kinds = BTreeSet::new();
         for (number, run) in (2..).zip(storms) {
             let storm_ms = [500, 1_500, 3_000][((number - 1) * 5 / basic.len()).min(2)];
-            for Planned { from, until, fault } in plans(run, storm_ms) {
+            for PlannedFault { from, until, fault } in plans(run, storm_ms) {
                 let (kind, time, most) = match *fault {
-                    Disruption::Isolate { .. } | Disruption::Cut { .. } => ("cut", until.since(*from), 900),
-                    Disruption::Ambush { .. } => ("ambush", until.since(*from), 700),
-                    Disruption::Crash { down: Some(down), .. } => ("crash", down, 300),
-                    Disruption::Slow { least, most, .. } if least == Duration::millis(200) => {
+                    PlannedFaultKind::Isolate { .. } | PlannedFaultKind::Cut { .. } => ("cut", until.since(*from), 900),
+                    PlannedFaultKind::Ambush { .. } => ("ambush", until.since(*from), 700),
+                    PlannedFaultKind::Crash { down: Some(down), .. } => ("crash", down, 300),
+                    PlannedFaultKind::Slow { least, most, .. } if least == Duration::millis(200) => {
                         ("slow", most, 400)
                     }
                     _ => panic!("{name}, run {number}: {fault:?}"),
@@ -133,9 +133,9 @@ fn stress_runs_use_only_faults_allowed_by_the_header() {
             let right = text(workload.name, "right");
             let base = spec(&right.replace(&header, &format!("{header}\n// faults: {allowed}")));
             for run in (1..=workload.runs()).map(|number| nth_run(&base, number)) {
-                let kind = |planned: &Planned| match planned.fault {
-                    Disruption::Crash { .. } => "crashes",
-                    Disruption::Isolate { .. } | Disruption::Cut { .. } | Disruption::Ambush { .. } => {
+                let kind = |planned: &PlannedFault| match planned.fault {
+                    PlannedFaultKind::Crash { .. } => "crashes",
+                    PlannedFaultKind::Isolate { .. } | PlannedFaultKind::Cut { .. } | PlannedFaultKind::Ambush { .. } => {
                         "partitions"
                     }
                     _ => "delay",

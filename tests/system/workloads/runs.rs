@@ -4,7 +4,7 @@
 use lightcone::analysis::history::{Action as Operation, History, Level};
 use lightcone::base::{Duration, NodeId};
 use lightcone::explore::searcher::{self, Searched};
-use lightcone::sim::{Act, Action, Disruption, EventKind, Planned, Tape};
+use lightcone::sim::{Act, Action, PlannedFaultKind, EventKind, PlannedFault, Tape};
 use lightcone_course::challenge::{self, BreachKind, nth_run};
 
 use super::{failure, finish, spec, text};
@@ -33,9 +33,9 @@ fn network_faults_do_not_affect_client_links() {
 fn lasting_faults_target_each_node_in_turn_and_scoring_runs_have_none() {
     let base = spec(&text("broadcast", "right"));
     let siege = |number| match nth_run(&base, number).tape.actions().last().map(|it| it.act.clone()) {
-        Some(Act::Plan(Planned { until, fault, .. })) if until.0 > 500_000_000 => match fault {
-            Disruption::Isolate { node, .. } => format!("cut {}", node.0),
-            Disruption::Crash { node, down: None, .. } => format!("stop {}", node.0),
+        Some(Act::Plan(PlannedFault { until, fault, .. })) if until.0 > 500_000_000 => match fault {
+            PlannedFaultKind::Isolate { node, .. } => format!("cut {}", node.0),
+            PlannedFaultKind::Crash { node, down: None, .. } => format!("stop {}", node.0),
             other => panic!("{other:?}"),
         },
         _ => "-".to_owned(),

@@ -9,13 +9,13 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use super::job::Job;
 use super::native;
-use super::parts::{Share, Size};
+use super::parts::{TestScope, Size};
 use super::passed::Passed;
 use super::slowest;
 use crate::counts::Counts;
 use crate::dist::Part;
-use crate::page::{self, Form};
-use crate::{Done, say, shell, site, tools};
+use crate::page::{self, BuildMode};
+use crate::{TaskResult, say, shell, site, tools};
 
 /// The browser test file that plays through every lesson. Its tests are named `LESSON is played …`.
 pub const ALL_LESSONS: &str = "all-lessons";
@@ -102,12 +102,12 @@ impl Page {
     }
 
     /// Builds the page.
-    pub fn build(self) -> Done {
+    pub fn build(self) -> TaskResult {
         match self {
-            Self::Development => page::make(Form::Development, &self.folder()),
+            Self::Development => page::make(BuildMode::Development, &self.folder()),
             Self::Release => {
                 let passed = Passed::open();
-                let built = site::build(Form::Checked);
+                let built = site::build(BuildMode::Checked);
                 passed.record(self.name(), Some(&self.folder()), built.is_ok());
                 built
             }
@@ -124,7 +124,7 @@ impl Page {
 }
 
 /// Returns the names of all browser test files, without the `.test.mjs` suffix.
-pub fn names() -> Done<Vec<String>> {
+pub fn names() -> TaskResult<Vec<String>> {
     let folder = tools::node::folder();
     let entries = fs::read_dir(&folder).map_err(|why| format!("cannot read {}: {why}", folder.display()))?;
     let name = |entry: fs::DirEntry| Some(entry.file_name().to_str()?.strip_suffix(".test.mjs")?.to_owned());
@@ -133,7 +133,7 @@ pub fn names() -> Done<Vec<String>> {
 
 /// A group of browser test files that runs as one check.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Files {
+pub enum TestGroup {
     /// The test file that plays every lesson, [`ALL_LESSONS`].
     Lessons,
     /// The test files listed in [`PANELS`].
@@ -142,7 +142,7 @@ pub enum Files {
     Screens,
 }
 
-impl Files {
+impl TestGroup {
     fn of(name: &str) -> Self {
         match name {
             ALL_LESSONS => Self::Lessons,
@@ -153,10 +153,10 @@ impl Files {
 }
 
 /// Runs the browser tests of the group `part` that `share` selects. The page must already be built.
-pub fn run_share(part: Files, share: Share) -> Done<Counts> {
+pub fn run_share(part: TestGroup, share: TestScope) -> TaskResult<Counts> {
     match tools::browser::install_font() {
         // `test` requires only the browser. The warning explains any failures about labels that are too wide.
-        Err(why) if share == Share::Quick => say::warning(&why),
+        Err(why) if share == TestScope::Quick => say::warning(&why),
         outcome => outcome?,
     }
     run(share.page(), share.size(), files_of(part, share, &names()?))
@@ -164,12 +164,12 @@ pub fn run_share(part: Files, share: Share) -> Done<Counts> {
 
 /// Runs all cases of the browser test files in `names`. Also plays `lessons`, unless one of those files
 /// already plays every lesson.
-pub fn run_chosen(page: Page, names: &[String], lessons: &[String]) -> Done<Counts> {
+pub fn run_chosen(page: Page, names: &[String], lessons: &[String]) -> TaskResult<Counts> {
     tools::browser::install_font()?;
     run(page, Size::All, with_lessons(names, lessons))
 }
 
-fn run(page: Page, size: Size, mut queue: Vec<File>) -> Done<Counts> {
+fn run(page: Page, size: Size, mut queue: Vec<File>) -> TaskResult<Counts> {
     let names = Vec::from_iter(queue.iter().map(|(name, _)| *name));
     let browser = tools::browser::install()?;
     let firefox = names.contains(&FIREFOX).then(tools::browser::install_firefox).transpose()?;
@@ -217,7 +217,7 @@ fn run(page: Page, size: Size, mut queue: Vec<File>) -> Done<Counts> {
 }
 
 /// Builds the release downloads needed by the test files in `names`, and returns their folder.
-fn make_downloads(page: Page, names: &[&str]) -> Done<PathBuf> {
+fn make_downloads(page: Page, names: &[&str]) -> TaskResult<PathBuf> {
     let folder = shell::target_dir().join("downloads-check");
     let wanted = DOWNLOADS.iter().filter(|(file, _)| names.contains(file));
     let mut parts = Vec::from_iter(wanted.flat_map(|(_, parts)| *parts));
@@ -227,18 +227,18 @@ fn make_downloads(page: Page, names: &[&str]) -> Done<PathBuf> {
 }
 
 /// Returns the test files in `names` that belong to the group `part` and are selected by `share`.
-fn files_of(part: Files, share: Share, names: &[String]) -> Vec<File<'_>> {
+fn files_of(part: TestGroup, share: TestScope, names: &[String]) -> Vec<File<'_>> {
     let core = (ALL_LESSONS, Some(format!(" at {CORE_WIDTH} px")));
     let files = |name| match (share, name) {
-        (Share::Quick, ALL_LESSONS) => vec![core.clone()],
+        (TestScope::Quick, ALL_LESSONS) => vec![core.clone()],
         // Split this file across two processes, so that it uses two cores.
-        (Share::Whole(_), ALL_LESSONS) => {
+        (TestScope::Whole(_), ALL_LESSONS) => {
             vec![(name, Some(format!(" at (?!{CORE_WIDTH} px)"))), core.clone()]
         }
-        (Share::Quick, _) if !QUICK.contains(&name) => Vec::new(),
+        (TestScope::Quick, _) if !QUICK.contains(&name) => Vec::new(),
         _ => vec![(name, None)],
     };
-    names.iter().map(String::as_str).filter(|name| Files::of(name) == part).flat_map(files).collect()
+    names.iter().map(String::as_str).filter(|name| TestGroup::of(name) == part).flat_map(files).collect()
 }
 
 /// Returns the test files in `names`, plus a run of `ALL_LESSONS` filtered to `lessons` unless that file is
@@ -293,10 +293,10 @@ mod tests {
     fn each_file_runs_in_one_part_and_only_the_lessons_are_divided() {
         let names = names().expect("the test files");
         let all =
-            |share| [Files::Screens, Files::Lessons, Files::Panels].map(|it| files_of(it, share, &names));
-        let [screens, lessons, panels] = all(Share::Quick).map(|files| files.len());
+            |share| [TestGroup::Screens, TestGroup::Lessons, TestGroup::Panels].map(|it| files_of(it, share, &names));
+        let [screens, lessons, panels] = all(TestScope::Quick).map(|files| files.len());
         assert_eq!([screens, lessons, panels], [QUICK.len(), 1, 0], "QUICK names a file that does not exist");
-        let whole = all(Share::Whole(Size::Small));
+        let whole = all(TestScope::Whole(Size::Small));
         assert_eq!(whole[2].len(), PANELS.len(), "PANELS names a file that does not exist");
         for name in &names {
             let runs = whole.iter().flatten().filter(|(file, _)| file == name);

@@ -1,6 +1,6 @@
 //! Lists changed files using git.
 
-use crate::{Done, shell};
+use crate::{TaskResult, shell};
 
 /// Maximum number of changed files to print.
 const MAX_LISTED: usize = 12;
@@ -10,7 +10,7 @@ const MAX_LISTED: usize = 12;
 ///
 /// # Errors
 /// Fails if the revision is unknown or this is not a git repository.
-pub fn since(revision: Option<&str>) -> Done<(String, Vec<String>)> {
+pub fn since(revision: Option<&str>) -> TaskResult<(String, Vec<String>)> {
     if let Some(revision) = revision {
         return Ok((format!("since {revision}"), against(revision)?));
     }
@@ -30,7 +30,7 @@ pub fn listed(files: &[String]) -> String {
     }
 }
 
-fn against(revision: &str) -> Done<Vec<String>> {
+fn against(revision: &str) -> TaskResult<Vec<String>> {
     let git = |arguments: &[&str]| shell::output(shell::command("git").args(arguments));
     let commit = git(&[
         "rev-parse",

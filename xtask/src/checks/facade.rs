@@ -13,7 +13,7 @@ use serde_json::Value;
 
 use super::native::cargo_test;
 use crate::counts::Counts;
-use crate::{Done, say, shell, tools};
+use crate::{TaskResult, say, shell, tools};
 
 const GOLDEN: &str = "tests/golden/facade.txt";
 
@@ -37,7 +37,7 @@ struct Library {
 ///
 /// # Errors
 /// Fails if a tool fails or the list cannot be read or written.
-pub fn check() -> Done<Counts> {
+pub fn check() -> TaskResult<Counts> {
     tools::node::install()?;
     let folder = shell::target_dir().join("facade");
     document(&folder)?;
@@ -66,7 +66,7 @@ fn differences(golden: &str, paths: &str) -> Vec<String> {
 
 /// Writes rustdoc JSON for the root package and its workspace dependencies to `folder`, skipping files that
 /// are up to date.
-fn document(folder: &Path) -> Done {
+fn document(folder: &Path) -> TaskResult {
     let libraries = libraries()?;
     let metadata = ["metadata", "--format-version=1", "--locked", "--filter-platform=host-tuple"];
     let metadata: Value = serde_json::from_str(&shell::output(shell::cargo().args(metadata))?)
@@ -101,7 +101,7 @@ fn document(folder: &Path) -> Done {
 
 /// Returns the libraries built for the native tests, keyed by package ID. Compiles nothing if those tests are
 /// already built.
-fn libraries() -> Done<BTreeMap<String, Library>> {
+fn libraries() -> TaskResult<BTreeMap<String, Library>> {
     let messages = shell::output(cargo_test().args([
         "--test",
         "system",

@@ -7,17 +7,17 @@ use super::report::{counted, succeeds};
 use crate::counts::Counts;
 use crate::dist::{self, program, program::Build};
 use crate::shell::Scratch;
-use crate::{Done, shell, tools};
+use crate::{TaskResult, shell, tools};
 
 /// Builds the binary's release archive with the page in `site` embedded, and smoke-tests it.
-pub fn archive(site: &Path, build: Build) -> Done<Counts> {
+pub fn archive(site: &Path, build: Build) -> TaskResult<Counts> {
     let scratch = Scratch::new("archive")?;
     let (name, content) = program::package(site, build)?;
     try_program("LIGHTCONE_ARCHIVE", &dist::write(&scratch.0, &name, &content)?)
 }
 
 /// Installs the last commit with `cargo install` and the `page` feature, and smoke-tests the binary.
-pub fn from_git() -> Done<Counts> {
+pub fn from_git() -> TaskResult<Counts> {
     tools::rust::wasm_target()?;
     let scratch = Scratch::new("install")?;
     let repository = shell::root().display().to_string().replace('\\', "/");
@@ -34,7 +34,7 @@ pub fn from_git() -> Done<Counts> {
 }
 
 /// Runs `cargo package` on the workspace, which verifies that each package compiles from its own files alone.
-pub fn packages() -> Done<Counts> {
+pub fn packages() -> TaskResult<Counts> {
     // Use a fresh folder, because Cargo caches packages by folder and version and would otherwise compile
     // stale ones.
     let scratch = Scratch::new("package")?;
@@ -47,7 +47,7 @@ pub fn packages() -> Done<Counts> {
     ))
 }
 
-fn try_program(variable: &str, path: &Path) -> Done<Counts> {
+fn try_program(variable: &str, path: &Path) -> TaskResult<Counts> {
     tools::node::install()?;
     let browser = tools::browser::install()?;
     let mut node = shell::command("node");

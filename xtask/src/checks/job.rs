@@ -7,13 +7,13 @@ use std::path::PathBuf;
 use std::process::Child;
 use std::thread::JoinHandle;
 
-use crate::{Done, say, shell};
+use crate::{TaskResult, say, shell};
 
 /// A handle to a background xtask process.
 pub struct Job {
     /// The job's name, as passed to [`super::job()`].
     pub name: &'static str,
-    thread: JoinHandle<(Done, u64)>,
+    thread: JoinHandle<(TaskResult, u64)>,
 }
 
 impl Job {
@@ -25,7 +25,7 @@ impl Job {
     }
 
     /// Waits for the job and prints its output. Returns its result and its duration in seconds.
-    pub fn join(self) -> (Done, u64) {
+    pub fn join(self) -> (TaskResult, u64) {
         say::step(&format!("Waiting for the background job: {}", self.name));
         let outcome = self.thread.join().expect("waiting for a process does not panic");
         let output = fs::read(log(self.name)).unwrap_or_default();
@@ -40,7 +40,7 @@ pub fn detach(name: &str) -> Done {
     spawn(name).map(drop)
 }
 
-fn run(name: &str) -> Done {
+fn run(name: &str) -> TaskResult {
     let status = spawn(name)?.wait().map_err(|why| format!("cannot wait for the job {name}: {why}"))?;
     if status.success() { Ok(()) } else { Err(format!("the job {name} failed; its output is above")) }
 }

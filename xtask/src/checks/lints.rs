@@ -10,20 +10,20 @@ use crate::counts::Counts;
 use crate::page::bundle;
 use crate::page::module::{PACKAGES, SHARED_BUILD};
 use crate::tools::rust::WASM;
-use crate::{Done, say, shell, tools};
+use crate::{TaskResult, say, shell, tools};
 
 /// Checks formatting with rustfmt.
-pub fn format() -> Done<Counts> {
+pub fn format() -> TaskResult<Counts> {
     tools::rust::components()?;
     Ok(succeeds(shell::cargo().args(["fmt", "--all", "--check"])))
 }
 
 /// Runs ESLint and tsc. Their configurations in `tests/browser` list the exempt files.
-pub fn javascript() -> Done<Counts> {
+pub fn javascript() -> TaskResult<Counts> {
     tools::node::install()?;
     // Install the libraries where `tsconfig.json` looks for their types.
     bundle::ALL.iter().try_for_each(|bundle| bundle.install(&shell::root().join("target")))?;
-    let run = |script: &str, arguments: &[&str]| -> Done<Counts> {
+    let run = |script: &str, arguments: &[&str]| -> TaskResult<Counts> {
         let path = tools::node::script(script).ok_or_else(|| {
             format!("{script} is missing. Delete tests/browser/node_modules and try again.")
         })?;
@@ -37,14 +37,14 @@ pub fn javascript() -> Done<Counts> {
 
 /// Runs actionlint on the GitHub workflows. The files are passed explicitly, because actionlint discovers
 /// them only in a git clone.
-pub fn workflows() -> Done<Counts> {
+pub fn workflows() -> TaskResult<Counts> {
     let folder = shell::root().join(".github/workflows");
     let files = folder.read_dir().map_err(|why| format!("cannot read {}: {why}", folder.display()))?;
     Ok(succeeds(shell::command(tools::actionlint::install()?).args(files.flatten().map(|file| file.path()))))
 }
 
 /// Runs rustfmt and Clippy on the benchmarks, which are outside the workspace.
-pub fn benches() -> Done<Counts> {
+pub fn benches() -> TaskResult<Counts> {
     tools::rust::components()?;
     let manifest = ["--manifest-path", "benches/Cargo.toml"];
     let format = succeeds(shell::cargo().args(["fmt", "--check"]).args(manifest));
@@ -59,12 +59,12 @@ pub fn benches() -> Done<Counts> {
 }
 
 /// Runs Clippy for the native and WebAssembly targets.
-pub fn clippy(size: Size) -> Done<Counts> {
+pub fn clippy(size: Size) -> TaskResult<Counts> {
     Ok(clippy_native()? + clippy_wasm(size)?)
 }
 
 /// Runs Clippy on all native targets.
-pub fn clippy_native() -> Done<Counts> {
+pub fn clippy_native() -> TaskResult<Counts> {
     tools::rust::components()?;
     let clippy = |targets: &[&str]| {
         let mut cargo = shell::cargo();
@@ -78,7 +78,7 @@ pub fn clippy_native() -> Done<Counts> {
 
 /// Runs Clippy on the WebAssembly binaries and tests and their workspace dependencies. With `Size::Small`, it
 /// lints during a real build that the `wasm` and `trunk` checks then reuse.
-pub fn clippy_wasm(size: Size) -> Done<Counts> {
+pub fn clippy_wasm(size: Size) -> TaskResult<Counts> {
     tools::rust::components()?;
     tools::rust::wasm_target()?;
     let cargo = |command: &str| {
@@ -98,7 +98,7 @@ pub fn clippy_wasm(size: Size) -> Done<Counts> {
 
 /// Checks that `build` succeeds without warnings. Cargo replays cached warnings for packages that are up to
 /// date.
-fn has_no_warning(build: &mut Command) -> Done<Counts> {
+fn has_no_warning(build: &mut Command) -> TaskResult<Counts> {
     let built = build.arg("--message-format=json").stderr(Stdio::inherit()).output();
     let built = built.map_err(|why| format!("cannot start `{}`: {why}", shell::line_of(build)))?;
     let found = diagnostics(&String::from_utf8_lossy(&built.stdout));
@@ -113,7 +113,7 @@ fn diagnostics(lines: &str) -> BTreeSet<String> {
 }
 
 /// Checks that rustdoc builds the documentation without warnings.
-pub fn docs() -> Done<Counts> {
+pub fn docs() -> TaskResult<Counts> {
     tools::rust::wasm_target()?;
     let doc = || {
         let mut command = shell::cargo();
@@ -127,7 +127,7 @@ pub fn docs() -> Done<Counts> {
 }
 
 /// Checks that the native binary does not depend on wasm-bindgen.
-fn native_without_wasm_bindgen() -> Done<Counts> {
+fn native_without_wasm_bindgen() -> TaskResult<Counts> {
     let is_needed = tree(&["--package", "lightcone", "--edges", "normal"])?
         .iter()
         .any(|package| package.starts_with("wasm-bindgen "));
@@ -142,7 +142,7 @@ fn native_without_wasm_bindgen() -> Done<Counts> {
 
 /// Checks that the page and the WebAssembly tests enable the same dependency features, so that nothing is
 /// compiled twice.
-fn one_wasm_feature_set() -> Done<Counts> {
+fn one_wasm_feature_set() -> TaskResult<Counts> {
     let mut page = tree(&[&PACKAGES[..], &["--target", WASM, "--edges", "normal,build"]].concat())?;
     page.retain(|package| !package.starts_with("lightcone-workers "));
     let tests = tree(&["--target", WASM, "--edges", "normal,build,dev"])?;
@@ -158,7 +158,7 @@ fn one_wasm_feature_set() -> Done<Counts> {
 }
 
 /// Runs `cargo tree` and returns each package as `NAME VERSION FEATURES`.
-fn tree(selection: &[&str]) -> Done<BTreeSet<String>> {
+fn tree(selection: &[&str]) -> TaskResult<BTreeSet<String>> {
     let tree = shell::output(
         shell::cargo().args(["tree", "--locked", "--prefix", "none", "--format", "{p} {f}"]).args(selection),
     )?;

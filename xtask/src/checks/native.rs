@@ -13,7 +13,7 @@ use super::parts::Size;
 use super::plan::Modules;
 use super::report::counted;
 use crate::counts::Counts;
-use crate::{Done, shell};
+use crate::{TaskResult, shell};
 
 /// Name of the test binary with the slow tests, which a plain `cargo test` omits.
 pub const SWEEPS: &str = "sweeps";
@@ -33,31 +33,31 @@ pub const IN_UNITS: [&str; 9] = [
 ];
 
 /// Runs `cargo test`.
-pub fn tests(size: Size) -> Done<Counts> {
+pub fn tests(size: Size) -> TaskResult<Counts> {
     but_sweeps(cargo_test().arg("--no-fail-fast").envs(size.variables()))
 }
 
 /// Runs the doc tests that a plain `cargo test` omits. Also selects the root package, so that Cargo resolves
 /// the same features.
-pub fn doc_tests() -> Done<Counts> {
+pub fn doc_tests() -> TaskResult<Counts> {
     let packages = IN_UNITS.iter().chain(&["lightcone"]).flat_map(|name| ["--package", name]);
     counted(cargo_test().args(["--doc", "--no-fail-fast"]).args(packages), Counts::read_cargo)
 }
 
 /// Runs a test command without counting ignored tests as skipped, because the `sweeps` check runs all of
 /// them.
-fn but_sweeps(command: &mut Command) -> Done<Counts> {
+fn but_sweeps(command: &mut Command) -> TaskResult<Counts> {
     Ok(Counts { skipped: 0, ..counted(command, Counts::read_cargo)? })
 }
 
 /// Runs xtask's own tests in the `dev` profile, to reuse its compiled dependencies.
-pub fn xtask() -> Done<Counts> {
+pub fn xtask() -> TaskResult<Counts> {
     counted(cargo_test().args(["--package", "xtask", "--profile", "dev"]), Counts::read_cargo)
 }
 
 /// Runs the unit tests of the packages in `units`, and the selected modules of the integration test
 /// `binaries`.
-pub fn some(units: &BTreeSet<String>, binaries: &BTreeMap<String, Modules>) -> Done<Counts> {
+pub fn some(units: &BTreeSet<String>, binaries: &BTreeMap<String, Modules>) -> TaskResult<Counts> {
     // One build of all targets keeps the cores busy.
     let mut build = cargo_test();
     build.args(["--no-run", "--message-format=json-render-diagnostics"]);
@@ -83,7 +83,7 @@ pub fn some(units: &BTreeSet<String>, binaries: &BTreeMap<String, Modules>) -> D
 
 /// Builds the native `lightcone` binary and returns its path. Compiles nothing if the integration tests are
 /// already built.
-pub fn program() -> Done<PathBuf> {
+pub fn program() -> TaskResult<PathBuf> {
     shell::run(cargo_test().args(["--no-run", "--quiet", "--test", "system"]))?;
     Ok(shell::target_dir().join("debug").join(format!("lightcone{}", std::env::consts::EXE_SUFFIX)))
 }

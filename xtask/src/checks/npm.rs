@@ -5,10 +5,10 @@ use std::path::Path;
 use super::report::counted;
 use crate::counts::Counts;
 use crate::dist::Part;
-use crate::{Done, shell, tools};
+use crate::{TaskResult, shell, tools};
 
 /// Builds the npm tarball from the page in `site` and runs its tests.
-pub fn tests(site: &Path) -> Done<Counts> {
+pub fn tests(site: &Path) -> TaskResult<Counts> {
     tools::node::install()?;
     let browser = tools::browser::install()?;
     let downloads = shell::target_dir().join("downloads-check");

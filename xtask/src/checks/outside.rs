@@ -11,7 +11,7 @@ use crate::page::files::Files;
 use crate::page::module;
 use crate::shell::Scratch;
 use crate::tools::rust::WASM;
-use crate::{Done, say, shell};
+use crate::{TaskResult, say, shell};
 
 const MANUAL: &str = "docs/reference/scripting.md";
 
@@ -20,7 +20,7 @@ const CHECKOUT: &str = "\"../lightcone\"";
 
 /// Runs the manual's example protocol in an external crate, and tests its custom scene natively and in
 /// Chromium.
-pub fn tests() -> Done<Counts> {
+pub fn tests() -> TaskResult<Counts> {
     let manual = read(MANUAL)?;
     let scratch = Scratch::new("outside")?;
     files(&manual)?.write(&scratch.0)?;
@@ -58,7 +58,7 @@ pub fn tests() -> Done<Counts> {
 }
 
 /// Assembles the files of the example crate that the manual describes.
-fn files(manual: &str) -> Done<Files> {
+fn files(manual: &str) -> TaskResult<Files> {
     let mut files = Files::default();
     // A JSON string is valid TOML.
     let checkout = serde_json::Value::from(shell::root().display().to_string()).to_string();
@@ -82,12 +82,12 @@ fn share_builds(cargo: &mut Command) {
 }
 
 /// Returns the contents of the first code block in `language` that begins with `start`.
-fn block<'a>(manual: &'a str, language: &str, start: &str) -> Done<&'a str> {
+fn block<'a>(manual: &'a str, language: &str, start: &str) -> TaskResult<&'a str> {
     let mut blocks = manual.split("```").filter_map(|block| Some(block.strip_prefix(language)?.trim_start()));
     let found = blocks.find(|block| block.starts_with(start));
     found.ok_or_else(|| format!("{MANUAL} has no `{language}` block that begins with `{start}`"))
 }
 
-fn read(name: &str) -> Done<String> {
+fn read(name: &str) -> TaskResult<String> {
     fs::read_to_string(shell::root().join(name)).map_err(|why| format!("cannot read {name}: {why}"))
 }

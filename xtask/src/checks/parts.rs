@@ -2,9 +2,9 @@
 
 use std::path::PathBuf;
 
-use super::browser::{self, Files, Page};
+use super::browser::{self, TestGroup, Page};
 use super::{facade, install, lints, native, npm, outside, sweeps, trunk, wasm, webkit};
-use crate::Done;
+use crate::TaskResult;
 use crate::counts::Counts;
 use crate::dist::program::Build;
 
@@ -29,14 +29,14 @@ impl Size {
 
 /// Selects how many of a check's tests run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Share {
+pub enum TestScope {
     /// The subset for a plain `cargo xtask test`, which includes only some browser tests.
     Quick,
     /// All tests, with either the reduced or the full set of cases.
     Whole(Size),
 }
 
-impl Share {
+impl TestScope {
     /// Returns whether tests run the reduced or the full set of cases.
     pub fn size(self) -> Size {
         match self {
@@ -62,7 +62,7 @@ enum Tier {
 
 /// The background jobs that must finish before a check starts.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum After {
+pub enum Prerequisite {
     Nothing,
     Tools,
     ToolsAndPage,
@@ -72,17 +72,17 @@ pub enum After {
 pub struct Part {
     pub name: &'static str,
     tier: Tier,
-    pub after: After,
+    pub after: Prerequisite,
     pub title: &'static str,
-    pub run: fn(Share) -> Done<Counts>,
+    pub run: fn(TestScope) -> TaskResult<Counts>,
 }
 
 const fn part(
     name: &'static str,
     tier: Tier,
-    after: After,
+    after: Prerequisite,
     title: &'static str,
-    run: fn(Share) -> Done<Counts>,
+    run: fn(TestScope) -> TaskResult<Counts>,
 ) -> Part {
     Part { name, tier, after, title, run }
 }
@@ -90,7 +90,7 @@ const fn part(
 /// All checks, in execution order. `docs/contributing.md` describes each.
 #[rustfmt::skip]
 const PARTS: &[Part] = {
-    use After::{Nothing, Tools, ToolsAndPage as Built};
+    use Prerequisite::{Nothing, Tools, ToolsAndPage as Built};
     use Tier::{All, Both, Ci, Test};
     &[
         part("format", Ci, Nothing, "Formatting", |_| lints::format()),
@@ -109,9 +109,9 @@ const PARTS: &[Part] = {
         part("wasm-pack", All, Tools, "WebAssembly tests through wasm-pack", |_| wasm::wasm_pack()),
         part("trunk", Ci, Tools, "`trunk serve` without a network", |it| trunk::tests(it.size())),
         part("outside", All, Tools, "The manual's recipes outside the workspace", |_| outside::tests()),
-        part("screens", Both, Built, "Browser tests of the screens", |it| browser::run_share(Files::Screens, it)),
-        part("lessons", Both, Built, "The lessons in the browser", |it| browser::run_share(Files::Lessons, it)),
-        part("panels", Ci, Built, "Browser tests of the Lab and of teaching", |it| browser::run_share(Files::Panels, it)),
+        part("screens", Both, Built, "Browser tests of the screens", |it| browser::run_share(TestGroup::Screens, it)),
+        part("lessons", Both, Built, "The lessons in the browser", |it| browser::run_share(TestGroup::Lessons, it)),
+        part("panels", Ci, Built, "Browser tests of the Lab and of teaching", |it| browser::run_share(TestGroup::Panels, it)),
         part("webkit", All, Built, "The smoke test in WebKit", |_| webkit::tests(&site())),
         part("archive", All, Built, "The program's archive, with the tests' build", |_| archive()),
         part("program", All, Built, "The program's optimised archive", |_| install::archive(&site(), Build::Release)),
@@ -140,7 +140,7 @@ const GROUPS: [(&str, &[&str]); 6] = [
 ];
 
 /// Builds and tests the binary's archive, embedding the already built release page.
-pub fn archive() -> Done<Counts> {
+pub fn archive() -> TaskResult<Counts> {
     install::archive(&site(), Build::Checks)
 }
 
@@ -163,26 +163,26 @@ pub enum Chosen<'a> {
 
 /// The parsed options of `test` or `ci`: which checks to run, and how thoroughly.
 pub struct Selection<'a> {
-    pub share: Share,
+    pub share: TestScope,
     pub chosen: Chosen<'a>,
 }
 
 impl<'a> Selection<'a> {
     /// The selection for `cargo xtask ci` without options.
-    pub const CI: Self = Self { share: Share::Whole(Size::Small), chosen: Chosen::Ci };
+    pub const CI: Self = Self { share: TestScope::Whole(Size::Small), chosen: Chosen::Ci };
 
     /// Parses the options of `cargo xtask test`.
     ///
     /// # Errors
     /// Fails if an option or the name of a check is unknown.
-    pub fn parse(options: &[&'a str]) -> Done<Self> {
+    pub fn parse(options: &[&'a str]) -> TaskResult<Self> {
         let (share, chosen) = match *options {
-            [] => (Share::Quick, Chosen::Test),
-            ["--all"] => (Share::Whole(Size::All), Chosen::All),
+            [] => (TestScope::Quick, Chosen::Test),
+            ["--all"] => (TestScope::Whole(Size::All), Chosen::All),
             ["--only", EXTENDED] => (Share::Whole(Size::Extended), Chosen::Only(EXTENDED)),
-            ["--only", name] => (Share::Whole(Size::Small), Chosen::Only(name)),
+            ["--only", name] => (TestScope::Whole(Size::Small), Chosen::Only(name)),
             ["--all", "--only", name] | ["--only", name, "--all"] => {
-                (Share::Whole(Size::All), Chosen::Only(name))
+                (TestScope::Whole(Size::All), Chosen::Only(name))
             }
             _ => return Err(format!("`test` takes --all and --only PART, not `{}`.", options.join(" "))),
         };
@@ -200,7 +200,7 @@ impl<'a> Selection<'a> {
     ///
     /// # Errors
     /// Fails if an option or the name of a check is unknown.
-    pub fn parse_ci(options: &[&'a str]) -> Done<Self> {
+    pub fn parse_ci(options: &[&'a str]) -> TaskResult<Self> {
         match options {
             [] => Ok(Self::CI),
             ["--only", _] => Self::parse(options),
@@ -252,18 +252,18 @@ pub fn names(parts: impl Iterator<Item = &'static Part>) -> String {
 mod tests {
     use super::*;
 
-    fn chosen(options: &[&str]) -> Done<(Share, String)> {
+    fn chosen(options: &[&str]) -> TaskResult<(TestScope, String)> {
         Selection::parse(options).map(|selection| (selection.share, names(selection.parts())))
     }
 
     #[test]
     fn test_and_ci_select_the_expected_parts() {
-        assert_eq!(chosen(&[]), Ok((Share::Quick, "xtask, cargo-test, wasm, screens, lessons".to_owned())));
+        assert_eq!(chosen(&[]), Ok((TestScope::Quick, "xtask, cargo-test, wasm, screens, lessons".to_owned())));
         assert_eq!(
             names(Selection::CI.parts()),
             "format, javascript, xtask, clippy, doc-tests, sweeps, wasm, trunk, screens, lessons, panels"
         );
-        assert_eq!(chosen(&["--all"]), Ok((Share::Whole(Size::All), names(PARTS.iter()))));
+        assert_eq!(chosen(&["--all"]), Ok((TestScope::Whole(Size::All), names(PARTS.iter()))));
     }
 
     #[test]
@@ -294,9 +294,9 @@ mod tests {
         let parts = PARTS.iter().map(|part| (part.name, part.name.to_owned()));
         for (name, parts) in parts.chain(GROUPS.map(|(name, parts)| (name, parts.join(", ")))) {
             let size = if name == EXTENDED { Size::Extended } else { Size::Small };
-            assert_eq!(chosen(&["--only", name]), Ok((Share::Whole(size), parts.clone())));
-            assert_eq!(chosen(&["--all", "--only", name]), Ok((Share::Whole(Size::All), parts.clone())));
-            assert_eq!(chosen(&["--only", name, "--all"]), Ok((Share::Whole(Size::All), parts)));
+            assert_eq!(chosen(&["--only", name]), Ok((TestScope::Whole(size), parts.clone())));
+            assert_eq!(chosen(&["--all", "--only", name]), Ok((TestScope::Whole(Size::All), parts.clone())));
+            assert_eq!(chosen(&["--only", name, "--all"]), Ok((TestScope::Whole(Size::All), parts)));
         }
     }
 

@@ -5,7 +5,7 @@ use std::process::Command;
 use super::job::Job;
 use super::slowest;
 use crate::counts::Counts;
-use crate::{Done, say, shell};
+use crate::{TaskResult, say, shell};
 
 /// The accumulated results of the checks run so far.
 pub struct Report {
@@ -28,7 +28,7 @@ impl Report {
     }
 
     /// Runs one named check and records its result.
-    pub fn part(&mut self, name: &'static str, title: &str, run: impl FnOnce() -> Done<Counts>) {
+    pub fn part(&mut self, name: &'static str, title: &str, run: impl FnOnce() -> TaskResult<Counts>) {
         let watch = say::Stopwatch::start();
         let counts = attempt(title, run);
         if !counts.is_good() {
@@ -50,7 +50,7 @@ impl Report {
     }
 
     /// Waits for a background job, records its duration, and returns its result.
-    pub fn join(&mut self, job: Job) -> Done {
+    pub fn join(&mut self, job: Job) -> TaskResult {
         let name = job.name;
         let (outcome, seconds) = job.join();
         self.row(
@@ -65,7 +65,7 @@ impl Report {
     ///
     /// # Errors
     /// If any check failed, returns an error that lists the failed checks.
-    pub fn finish(mut self) -> Done {
+    pub fn finish(mut self) -> TaskResult {
         self.row("total", self.watch.seconds(), "");
         slowest::print();
         say::step("Summary");
@@ -80,7 +80,7 @@ impl Report {
 }
 
 /// Prints `title` and calls `run`. An error is printed and counted as one failure.
-fn attempt(title: &str, run: impl FnOnce() -> Done<Counts>) -> Counts {
+fn attempt(title: &str, run: impl FnOnce() -> TaskResult<Counts>) -> Counts {
     say::step(title);
     run().unwrap_or_else(|why| {
         say::problem(&why);
@@ -99,7 +99,7 @@ pub fn succeeds(command: &mut Command) -> Counts {
 
 /// Runs a test command, parsing each output line with `read`. If the command fails without reporting a failed
 /// test, counts one failure.
-pub fn counted(command: &mut Command, read: fn(&mut Counts, &str)) -> Done<Counts> {
+pub fn counted(command: &mut Command, read: fn(&mut Counts, &str)) -> TaskResult<Counts> {
     let mut counts = Counts::default();
     let succeeded = shell::run_reading(command, |line| read(&mut counts, line))?;
     if !succeeded && counts.failed == 0 {

@@ -4,7 +4,7 @@ use super::native::{SWEEPS, cargo_test};
 use super::parts::Size;
 use super::report::counted;
 use super::slowest;
-use crate::Done;
+use crate::TaskResult;
 use crate::counts::Counts;
 
 /// Name filter for the tests that submit solutions to the challenges. With all cases they take as long as all
@@ -18,17 +18,17 @@ const CHALLENGES: &str = "challenges::";
 const TIMING_RUNNER: &str = "target.'cfg(unix)'.runner=['env', 'RUSTC_BOOTSTRAP=harness']";
 
 /// Runs the slow native tests. With `Size::All`, omits those that [`challenges`] runs.
-pub fn common(size: Size) -> Done<Counts> {
+pub fn common(size: Size) -> TaskResult<Counts> {
     let skipped: &[&str] = if size == Size::All { &["--skip", CHALLENGES] } else { &[] };
     Ok(run(&["--test", SWEEPS], skipped, size)? + run(&["--tests"], &["--ignored"], size)?)
 }
 
 /// Runs the slow tests that submit solutions to the challenges.
-pub fn challenges(size: Size) -> Done<Counts> {
+pub fn challenges(size: Size) -> TaskResult<Counts> {
     run(&["--test", SWEEPS], &[CHALLENGES], size)
 }
 
-fn run(targets: &[&str], filter: &[&str], size: Size) -> Done<Counts> {
+fn run(targets: &[&str], filter: &[&str], size: Size) -> TaskResult<Counts> {
     let mut cargo = cargo_test();
     cargo.args(["--config", TIMING_RUNNER]);
     cargo.arg("--no-fail-fast").args(targets).arg("--").args(filter).envs(size.variables());

@@ -10,7 +10,7 @@ use super::parts::Size;
 use super::report::counted;
 use crate::counts::Counts;
 use crate::page::{self, module};
-use crate::{Done, say, shell, tools};
+use crate::{TaskResult, say, shell, tools};
 
 /// Trunk's output folder, as set in `Trunk.toml`.
 const DIST: &str = "target/dist-trunk";
@@ -25,7 +25,7 @@ const PROXIES: [&str; 6] =
 
 /// Builds the page with xtask, runs `trunk serve` offline, compares the two outputs, and opens a lesson and a
 /// challenge.
-pub fn tests(size: Size) -> Done<Counts> {
+pub fn tests(size: Size) -> TaskResult<Counts> {
     let trunk = tools::cargo_tools::install_trunk()?.join("trunk");
     let browser = tools::browser::install()?;
     tools::rust::wasm_target()?;
@@ -55,7 +55,7 @@ pub fn tests(size: Size) -> Done<Counts> {
 }
 
 /// Simulates being offline by routing the command's requests to a local proxy that closes every connection.
-fn cut_network(command: &mut Command) -> Done {
+fn cut_network(command: &mut Command) -> TaskResult {
     let (proxy, address) = bind()?;
     std::thread::spawn(move || proxy.incoming().for_each(drop));
     command.envs(PROXIES.map(|name| (name, format!("http://{address}"))));
@@ -64,7 +64,7 @@ fn cut_network(command: &mut Command) -> Done {
 }
 
 /// Listens on a free loopback port.
-fn bind() -> Done<(TcpListener, SocketAddr)> {
+fn bind() -> TaskResult<(TcpListener, SocketAddr)> {
     let bound = TcpListener::bind("127.0.0.1:0").and_then(|it| it.local_addr().map(|address| (it, address)));
     bound.map_err(|why| format!("cannot listen on this machine: {why}"))
 }
@@ -74,7 +74,7 @@ struct Server(Child);
 
 impl Server {
     /// Waits until trunk accepts connections, which it does after its first build, even a failed one.
-    fn wait_for(&mut self, address: SocketAddr) -> Done {
+    fn wait_for(&mut self, address: SocketAddr) -> TaskResult {
         for _ in 0..MAX_SECONDS {
             if TcpStream::connect(address).is_ok() {
                 return Ok(());

@@ -8,10 +8,10 @@ use super::report::counted;
 use crate::counts::Counts;
 use crate::page::module::SHARED_BUILD;
 use crate::tools::rust::WASM;
-use crate::{Done, shell, tools};
+use crate::{TaskResult, shell, tools};
 
 /// Runs `tests/web` in Chromium, through cargo.
-pub fn tests(size: Size) -> Done<Counts> {
+pub fn tests(size: Size) -> TaskResult<Counts> {
     let mut cargo = shell::cargo();
     if size == Size::Small {
         tools::rust::components()?;
@@ -22,7 +22,7 @@ pub fn tests(size: Size) -> Done<Counts> {
 }
 
 /// Runs the WebAssembly tests in Chromium through wasm-pack.
-pub fn wasm_pack() -> Done<Counts> {
+pub fn wasm_pack() -> TaskResult<Counts> {
     let mut wasm_pack = shell::command(tools::cargo_tools::install_wasm_pack()?.join("wasm-pack"));
     // wasm-pack does not read `CHROMEDRIVER`, and would download a driver that is not on the search path.
     wasm_pack
@@ -34,7 +34,7 @@ pub fn wasm_pack() -> Done<Counts> {
 
 /// Installs the WebAssembly target, wasm-bindgen's test runner and ChromeDriver, and sets up the environment
 /// of `command` to use them.
-pub fn add_runner(command: &mut Command) -> Done {
+pub fn add_runner(command: &mut Command) -> TaskResult {
     tools::rust::wasm_target()?;
     let browser = tools::browser::install()?;
     let runner = tools::cargo_tools::install_wasm_bindgen()?;

@@ -6,10 +6,10 @@ use super::report::counted;
 use crate::counts::Counts;
 use crate::dist::Part;
 use crate::shell::Scratch;
-use crate::{Done, shell, tools};
+use crate::{TaskResult, shell, tools};
 
 /// Runs the WebKit smoke test on the built page in `site` and on its single-file version.
-pub fn tests(site: &Path) -> Done<Counts> {
+pub fn tests(site: &Path) -> TaskResult<Counts> {
     tools::browser::install_webkit()?;
     tools::node::install()?;
     let downloads = Scratch::new("webkit")?;

@@ -7,7 +7,7 @@ use std::path::Path;
 use serde_json::Value;
 
 use super::browser;
-use crate::{Done, shell};
+use crate::{TaskResult, shell};
 
 /// A compilation target.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -40,7 +40,7 @@ impl Workspace {
     ///
     /// # Errors
     /// Fails if Cargo cannot read a manifest.
-    pub fn read() -> Done<Self> {
+    pub fn read() -> TaskResult<Self> {
         let mut workspace = Self::from_metadata(&metadata()?);
         let root = shell::root();
         workspace.binaries = stems(&root.join("tests"), |path| path.join("main.rs").is_file())
@@ -103,7 +103,7 @@ impl Workspace {
     }
 }
 
-fn metadata() -> Done<Value> {
+fn metadata() -> TaskResult<Value> {
     let json = shell::output(shell::cargo().args(["metadata", "--no-deps", "--format-version=1"]))?;
     serde_json::from_str(&json).map_err(|why| format!("cannot read cargo's metadata: {why}"))
 }

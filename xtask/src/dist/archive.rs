@@ -4,14 +4,14 @@ use std::io;
 
 use lightcone_pack::archive::{MODIFIED, gzip, mode};
 
-use crate::Done;
+use crate::TaskResult;
 use crate::page::files::Files;
 
 /// Creates a `.tar.gz` of `files`, marking those named in `programs` as executable.
 ///
 /// # Errors
 /// Fails if a file name cannot be stored in the tar format.
-pub fn tar_gz(files: &Files, programs: &[&str]) -> Done<Vec<u8>> {
+pub fn tar_gz(files: &Files, programs: &[&str]) -> TaskResult<Vec<u8>> {
     let write = || -> io::Result<Vec<u8>> {
         let mut tar = tar::Builder::new(Vec::new());
         for (name, content) in &files.0 {

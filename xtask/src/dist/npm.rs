@@ -2,7 +2,7 @@
 //! an entry point for Node.
 
 use super::{hashed, licences, project_file};
-use crate::Done;
+use crate::TaskResult;
 use crate::page::files::Files;
 use crate::page::module::Program;
 use crate::page::split::{SESSION, is_needed_by};
@@ -12,7 +12,7 @@ use crate::page::split::{SESSION, is_needed_by};
 const TYPES_HEAD: &str = "/// <reference lib=\"esnext.disposable\" />\n";
 
 /// Returns the files of the npm tarball, under `package/` as npm expects.
-pub fn package(site: &Files) -> Done<Files> {
+pub fn package(site: &Files) -> TaskResult<Files> {
     let mut files = licences()?;
     let program = Program { script: "bindings.js".to_owned(), wasm: "./lightcone.wasm".to_owned() };
     files.put("lightcone.js", program.entry(&[]));
@@ -38,7 +38,7 @@ fn chunk_section(chunk: &[u8]) -> Vec<u8> {
     [0].into_iter().chain(size).chain(content.iter().copied()).collect()
 }
 
-fn manifest(cargo_toml: &str) -> Done<String> {
+fn manifest(cargo_toml: &str) -> TaskResult<String> {
     let mut package = cargo_toml.lines().skip_while(|line| *line != "[package]");
     let version = package
         .find_map(|line| line.strip_prefix("version = \"")?.strip_suffix('"'))

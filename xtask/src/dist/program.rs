@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use super::{archive, licences};
 use crate::page::local_paths::LocalPaths;
-use crate::{Done, say, shell, tools};
+use crate::{TaskResult, say, shell, tools};
 
 /// The build profile of the native binary.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,7 +22,7 @@ pub enum Build {
 ///
 /// # Errors
 /// Fails if compilation fails or a file cannot be read.
-pub fn package(site: &Path, build: Build) -> Done<(String, Vec<u8>)> {
+pub fn package(site: &Path, build: Build) -> TaskResult<(String, Vec<u8>)> {
     let name = format!("lightcone{EXE_SUFFIX}");
     let path = compile(site, build)?.join(&name);
     let program = fs::read(&path).map_err(|why| format!("cannot read {}: {why}", path.display()))?;
@@ -39,7 +39,7 @@ pub fn package(site: &Path, build: Build) -> Done<(String, Vec<u8>)> {
 }
 
 /// Compiles the native binary and returns the folder that contains it.
-fn compile(site: &Path, build: Build) -> Done<PathBuf> {
+fn compile(site: &Path, build: Build) -> TaskResult<PathBuf> {
     let mut cargo = shell::cargo();
     cargo.args(["build", "--locked", "--bin", "lightcone", "--features", "lightcone/page"]);
     let mut folder = shell::target_dir();

@@ -9,10 +9,10 @@ use std::fs::{self, File};
 use std::path::Path;
 use std::process::Command;
 
-use super::Form;
+use super::BuildMode;
 use super::files::Files;
 use crate::tools::node;
-use crate::{Done, say, shell};
+use crate::{TaskResult, say, shell};
 
 /// A JavaScript project in `www`, with a `main.js` and a lock file, that is bundled into one script.
 pub struct Bundle {
@@ -63,7 +63,7 @@ impl Bundle {
     ///
     /// # Errors
     /// Fails if bundling fails, or if the tools are unavailable and `form` requires them.
-    pub fn script(&self, form: Form) -> Done<String> {
+    pub fn script(&self, form: BuildMode) -> TaskResult<String> {
         self.script_by("node", form, &shell::target_dir().join(self.name), say::warning)
     }
 
@@ -71,14 +71,14 @@ impl Bundle {
     ///
     /// # Errors
     /// Fails if a file cannot be read or written, or npm fails.
-    pub fn install(&self, target: &Path) -> Done {
+    pub fn install(&self, target: &Path) -> TaskResult {
         let folder = target.join(self.name);
         let _lock = lock(&folder)?;
         self.sources()?.write(&folder)?;
         node::packages(&folder)
     }
 
-    fn script_by(&self, node: &str, form: Form, folder: &Path, warn: impl FnOnce(&str)) -> Done<String> {
+    fn script_by(&self, node: &str, form: BuildMode, folder: &Path, warn: impl FnOnce(&str)) -> TaskResult<String> {
         let sources = self.sources()?;
         let (stamp, bundle) = (folder.join("bundle.hash"), folder.join("bundle.js"));
         let _lock = lock(folder)?;
@@ -110,7 +110,7 @@ impl Bundle {
     }
 
     /// Reads the files in the bundle's source folder under `www`, without subfolders.
-    fn sources(&self) -> Done<Files> {
+    fn sources(&self) -> TaskResult<Files> {
         let failed = |why| format!("cannot read www/{}: {why}", self.name);
         let mut files = Files::default();
         for entry in fs::read_dir(shell::root().join("www").join(self.name)).map_err(failed)?.flatten() {
@@ -127,7 +127,7 @@ impl Bundle {
 
 /// Takes an exclusive lock on a build folder, waiting if necessary. Dropping the returned file releases the
 /// lock.
-fn lock(folder: &Path) -> Done<File> {
+fn lock(folder: &Path) -> TaskResult<File> {
     fs::create_dir_all(folder)
         .and_then(|()| File::create(folder.join("build.lock")))
         .and_then(|file| file.lock().map(|()| file))
@@ -136,7 +136,7 @@ fn lock(folder: &Path) -> Done<File> {
 
 /// Returns a JavaScript comment with the licences of all non-dev npm packages, grouping packages with
 /// identical licence text.
-fn notices(folder: &Path, lock: &str) -> Done<String> {
+fn notices(folder: &Path, lock: &str) -> TaskResult<String> {
     let lock: serde_json::Value = serde_json::from_str(lock)
         .map_err(|why| format!("package-lock.json in {} is no JSON: {why}", folder.display()))?;
     let mut by_text = BTreeMap::<String, Vec<&str>>::new();
@@ -164,14 +164,14 @@ mod tests {
     #[test]
     fn without_node_the_build_warns_and_only_an_optimised_one_fails() {
         let folder = Scratch::new("editor-plain").unwrap();
-        for form in [Form::Development, Form::Release] {
+        for form in [BuildMode::Development, BuildMode::Release] {
             let mut said = String::new();
             let script = EDITOR.script_by(NO_NODE, form, &folder.0, |warning| said = warning.to_owned());
             assert_eq!(script.as_deref(), Ok(EDITOR.plain));
             assert!(said.contains("plain text field") && said.contains("Node 18.19"), "{said}");
         }
         assert!(
-            EDITOR.script_by(NO_NODE, Form::Optimised, &folder.0, |_| ()).unwrap_err().contains("Node 18.19")
+            EDITOR.script_by(NO_NODE, BuildMode::Optimised, &folder.0, |_| ()).unwrap_err().contains("Node 18.19")
         );
     }
 
@@ -181,7 +181,7 @@ mod tests {
         let script = |hash: String| {
             fs::write(folder.0.join("bundle.js"), "kept()").unwrap();
             fs::write(folder.0.join("bundle.hash"), hash).unwrap();
-            EDITOR.script_by(NO_NODE, Form::Development, &folder.0, |_| ()).unwrap()
+            EDITOR.script_by(NO_NODE, BuildMode::Development, &folder.0, |_| ()).unwrap()
         };
         let mut sources = EDITOR.sources().unwrap();
         assert_eq!(script(sources.hash()), "kept()");

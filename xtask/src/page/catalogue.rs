@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::fs;
 
-use crate::{Done, shell};
+use crate::{TaskResult, shell};
 
 /// Path of the English string catalogue in the built site.
 pub const CATALOGUE: &str = "languages/en/words.txt";
@@ -23,7 +23,7 @@ const PACKAGES: [&str; 9] =
 ///
 /// # Errors
 /// Fails if a source file cannot be read.
-pub fn catalogue() -> Done<String> {
+pub fn catalogue() -> TaskResult<String> {
     let read = |path: &str| {
         fs::read_to_string(shell::root().join(path)).map_err(|why| format!("cannot read {path}: {why}"))
     };

@@ -7,7 +7,7 @@ use std::fs;
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 
-use crate::{Done, shell};
+use crate::{TaskResult, shell};
 
 /// The manual pages listed on the *Teach* screen, in order. All pages that they link to are included in the
 /// site too.
@@ -40,7 +40,7 @@ const MOVED: &str = include_str!("moved_sections.txt");
 ///
 /// # Errors
 /// Fails if a linked file cannot be read.
-pub fn guides() -> Done<BTreeMap<String, String>> {
+pub fn guides() -> TaskResult<BTreeMap<String, String>> {
     build(&LISTED)
 }
 
@@ -80,7 +80,7 @@ fn build(listed: &[&str]) -> Done<BTreeMap<String, String>> {
     Ok(all)
 }
 
-fn read(path: &str) -> Done<Vec<u8>> {
+fn read(path: &str) -> TaskResult<Vec<u8>> {
     fs::read(shell::root().join(path))
         .map_err(|why| format!("cannot read {path}, which the manual needs: {why}"))
 }

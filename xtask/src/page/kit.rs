@@ -9,7 +9,7 @@ use super::files::Files;
 use super::module::Program;
 use super::{bundle, texts};
 use crate::shell::Scratch;
-use crate::{Done, say, shell};
+use crate::{TaskResult, say, shell};
 
 /// File name of the script for the *Make a course* tool, both in `www` and in the built site.
 pub const MAKER: &str = "maker.js";
@@ -25,7 +25,7 @@ const START: &str = "single.js";
 ///
 /// # Errors
 /// Fails if a source cannot be read or bundling fails.
-pub fn put(files: &mut Files, main: &Program, workers: &[(&str, Program)]) -> Done {
+pub fn put(files: &mut Files, main: &Program, workers: &[(&str, Program)]) -> TaskResult {
     let single = bundle::esbuild().map(|esbuild| bundles(esbuild, files, main, workers)).transpose()?;
     if single.is_none() {
         say::warning(
@@ -33,13 +33,13 @@ pub fn put(files: &mut Files, main: &Program, workers: &[(&str, Program)]) -> Do
         );
     }
     let launch = Files::read(&shell::root().join("www/scorm"))?;
-    let scorm = launch.0.keys().map(|name| Ok((name.clone(), launch.text(name)?))).collect::<Done<_>>()?;
+    let scorm = launch.0.keys().map(|name| Ok((name.clone(), launch.text(name)?))).collect::<TaskResult<_>>()?;
     let names = files.0.keys().cloned().chain([FILE.to_owned()]).collect();
     files.put(FILE, Kit { files: names, page: files.text("index.html")?, scorm, single }.write());
     Ok(())
 }
 
-fn bundles(mut esbuild: Command, page: &Files, main: &Program, workers: &[(&str, Program)]) -> Done<Bundles> {
+fn bundles(mut esbuild: Command, page: &Files, main: &Program, workers: &[(&str, Program)]) -> TaskResult<Bundles> {
     let mut scripts = Files::default();
     for name in page.0.keys().filter(|name| name.ends_with(".js")) {
         scripts.put(name, page.text(name)?);
@@ -65,6 +65,6 @@ fn bundles(mut esbuild: Command, page: &Files, main: &Program, workers: &[(&str,
     Ok(Bundles {
         start: out.text(START)?,
         inline: bundle::ALL.iter().map(bundle::Bundle::file).chain([MAKER.to_owned()]).collect(),
-        workers: workers.collect::<Done<_>>()?,
+        workers: workers.collect::<TaskResult<_>>()?,
     })
 }

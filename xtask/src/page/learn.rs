@@ -9,11 +9,11 @@ use std::path::Path;
 use lightcone_pack::kit::{self, Kit};
 use lightcone_pack::previews::{self, FOLDER};
 
-use super::Form;
+use super::BuildMode;
 use super::files::Files;
 use crate::shell::Scratch;
 use crate::tools::node;
-use crate::{Done, say, shell};
+use crate::{TaskResult, say, shell};
 
 /// Name prefix of the functions that `src/web/session/exports/learn.rs` exports only for generating the
 /// static pages.
@@ -24,11 +24,11 @@ pub const EXPORTS: &str = "learn_";
 ///
 /// # Errors
 /// Fails if the tools are missing and `form` requires them, or if a lesson contains an error.
-pub fn pages(site: &Files, form: Form) -> Done<Files> {
+pub fn pages(site: &Files, form: BuildMode) -> TaskResult<Files> {
     pages_by("node", site, form, say::warning)
 }
 
-fn pages_by(node: &str, site: &Files, form: Form, warn: impl FnOnce(&str)) -> Done<Files> {
+fn pages_by(node: &str, site: &Files, form: BuildMode, warn: impl FnOnce(&str)) -> TaskResult<Files> {
     if !node::is_recent(node) || node::script("@resvg/resvg-js/index.js").is_none() {
         let why = "they need Node, and the npm packages that `cargo xtask build` installs";
         if form.needs_tools() {
@@ -50,10 +50,10 @@ fn pages_by(node: &str, site: &Files, form: Form, warn: impl FnOnce(&str)) -> Do
 ///
 /// # Errors
 /// Fails like [`pages`], or if `folder` does not contain a development build.
-pub fn add_to(folder: &Path) -> Done {
+pub fn add_to(folder: &Path) -> TaskResult {
     let mut site = Files::read(folder)?;
     let mut kit = Kit::read(&site)?;
-    let pages = pages(&site, Form::Optimised)?;
+    let pages = pages(&site, BuildMode::Optimised)?;
     kit.files.retain(|name| !name.starts_with(FOLDER));
     kit.files.extend(pages.0.keys().cloned());
     site.0.extend(pages.0);
@@ -83,9 +83,9 @@ mod tests {
     #[test]
     fn without_node_the_build_warns_and_only_an_optimised_one_fails() {
         let (node, site, mut said) = ("node-that-is-not-installed", Files::default(), String::new());
-        let pages = pages_by(node, &site, Form::Release, |warning| said = warning.to_owned());
+        let pages = pages_by(node, &site, BuildMode::Release, |warning| said = warning.to_owned());
         assert!(pages.unwrap().0.is_empty() && said.contains("need Node"), "{said}");
-        assert!(pages_by(node, &site, Form::Optimised, |_| ()).unwrap_err().contains("need Node"));
+        assert!(pages_by(node, &site, BuildMode::Optimised, |_| ()).unwrap_err().contains("need Node"));
     }
 
     #[test]

@@ -9,7 +9,7 @@ use super::files::Files;
 use super::module::Program;
 use super::split::{SESSION, is_needed_by};
 use super::texts;
-use crate::Done;
+use crate::TaskResult;
 
 /// Names of the code splitting points defined in `src/web/kit/split.rs`.
 const POINTS: [&str; 4] = ["play", "draw", "step", SESSION];
@@ -33,7 +33,7 @@ fn texts(files: &Files, name: &str) -> Vec<String> {
 ///
 /// # Errors
 /// Fails if a source file cannot be read.
-pub fn script(files: &Files, main: &Program, judge: &Program) -> Done<String> {
+pub fn script(files: &Files, main: &Program, judge: &Program) -> TaskResult<String> {
     let modules = files.0.iter().filter(|(name, _)| {
         [&main.wasm, &judge.wasm].contains(name) || POINTS.iter().any(|point| is_needed_by(point, name))
     });

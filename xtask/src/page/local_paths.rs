@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use super::files::Files;
-use crate::{Done, shell, tools};
+use crate::{TaskResult, shell, tools};
 
 /// Separates the flags in `CARGO_ENCODED_RUSTFLAGS`.
 const SEPARATOR: &str = "\x1f";
@@ -18,7 +18,7 @@ impl LocalPaths {
     ///
     /// # Errors
     /// Fails if `rustc` cannot be run.
-    pub fn find() -> Done<Self> {
+    pub fn find() -> TaskResult<Self> {
         Ok(Self::new(vec![
             (env::home_dir().unwrap_or_default(), "~"),
             (tools::rust::cargo_home(), "cargo"),
@@ -71,7 +71,7 @@ impl LocalPaths {
     ///
     /// # Errors
     /// Reports the first offending file and the path found.
-    pub fn check(&self, files: &Files) -> Done {
+    pub fn check(&self, files: &Files) -> TaskResult {
         let patterns: Vec<String> = self.0.iter().flat_map(|(folder, _)| patterns(folder)).collect();
         for (name, content) in &files.0 {
             let text = String::from_utf8_lossy(content);

@@ -5,10 +5,10 @@ use std::path::{Path, PathBuf};
 
 use wasm_bindgen_cli_support::Bindgen;
 
-use super::Form;
+use super::BuildMode;
 use super::local_paths::LocalPaths;
 use crate::tools::rust::WASM;
-use crate::{Done, say, shell};
+use crate::{TaskResult, say, shell};
 
 /// The output of wasm-bindgen for one binary.
 pub struct Module {
@@ -66,7 +66,7 @@ const RETHROW: &str = "(why) => setTimeout(() => { throw why; })";
 ///
 /// # Errors
 /// Fails if compilation fails.
-pub fn build(form: Form, is_for_splitter: bool) -> Done {
+pub fn build(form: BuildMode, is_for_splitter: bool) -> TaskResult {
     say::step("Compiling the page and its workers to WebAssembly");
     let mut cargo = shell::cargo();
     cargo.arg("build").args(PACKAGES).args([
@@ -80,7 +80,7 @@ pub fn build(form: Form, is_for_splitter: bool) -> Done {
     if is_for_splitter {
         cargo.args(["--features", "lightcone/split"]);
     }
-    if form != Form::Development {
+    if form != BuildMode::Development {
         LocalPaths::find()?.remap(&mut cargo, "target_arch = \"wasm32\"", &[]);
     } else if std::env::var_os(AS_TESTS).is_some() {
         cargo.envs(SHARED_BUILD);
@@ -89,16 +89,16 @@ pub fn build(form: Form, is_for_splitter: bool) -> Done {
 }
 
 /// Returns the path of the compiled `.wasm` file for the binary `name`.
-pub fn path(name: &str, form: Form) -> PathBuf {
+pub fn path(name: &str, form: BuildMode) -> PathBuf {
     shell::target_dir().join(WASM).join(profile(form).1).join(format!("{name}.wasm"))
 }
 
 /// Returns the Cargo profile for a build mode, and the name of its output folder.
-fn profile(form: Form) -> (&'static str, &'static str) {
+fn profile(form: BuildMode) -> (&'static str, &'static str) {
     match form {
-        Form::Development if std::env::var_os(AS_TESTS).is_some() => ("test", "debug"),
-        Form::Development => (DEVELOPMENT, DEVELOPMENT),
-        Form::Release | Form::Optimised | Form::Checked => ("web", "web"),
+        BuildMode::Development if std::env::var_os(AS_TESTS).is_some() => ("test", "debug"),
+        BuildMode::Development => (DEVELOPMENT, DEVELOPMENT),
+        BuildMode::Release | BuildMode::Optimised | BuildMode::Checked => ("web", "web"),
     }
 }
 
@@ -108,7 +108,7 @@ impl Module {
     ///
     /// # Errors
     /// Fails if wasm-bindgen rejects the module.
-    pub fn of(name: &'static str, path: &Path, is_bare: bool, has_chunks: bool) -> Done<Self> {
+    pub fn of(name: &'static str, path: &Path, is_bare: bool, has_chunks: bool) -> TaskResult<Self> {
         let refused = |why| format!("wasm-bindgen refuses {}: {why:#}", path.display());
         let mut bindgen = Bindgen::new();
         bindgen.input_path(path).out_name(name).typescript(true).keep_lld_exports(has_chunks);

@@ -4,14 +4,14 @@ use std::fs;
 use std::path::Path;
 
 use super::module::Module;
-use crate::Done;
+use crate::TaskResult;
 
 /// Returns the cached wasm-bindgen output for the binary at `path`, or calls `make` if the binary has
 /// changed.
 ///
 /// # Errors
 /// Returns any error from `make`. Failures to read or write the cache are ignored.
-pub fn module(name: &'static str, path: &Path, make: impl FnOnce() -> Done<Module>) -> Done<Module> {
+pub fn module(name: &'static str, path: &Path, make: impl FnOnce() -> TaskResult<Module>) -> TaskResult<Module> {
     let Ok(stamp) = fs::metadata(path).and_then(|it| Ok(format!("{} {:?}", it.len(), it.modified()?))) else {
         return make();
     };

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-use crate::{Done, shell, tools::node};
+use crate::{TaskResult, shell, tools::node};
 
 /// The oldest wasm-opt version tested with this project. Some older ones, such as 108 in Debian 12, silently
 /// produce modules that fail in the browser.
@@ -42,7 +42,7 @@ impl Optimiser {
     ///
     /// # Errors
     /// Fails if `wasm-opt` fails.
-    pub fn optimise(&self, name: &str, module: &[u8]) -> Done<Vec<u8>> {
+    pub fn optimise(&self, name: &str, module: &[u8]) -> TaskResult<Vec<u8>> {
         let path = shell::target_dir().join(format!("optimising-{name}.wasm"));
         let failed = |why| format!("cannot use {}: {why}", path.display());
         fs::write(&path, module).map_err(failed)?;
@@ -85,7 +85,7 @@ impl Minifier {
     ///
     /// # Errors
     /// Fails if esbuild rejects the input.
-    pub fn minify(&self, name: &str, text: &str) -> Done<String> {
+    pub fn minify(&self, name: &str, text: &str) -> TaskResult<String> {
         let loader = format!("--loader={}", name.rsplit('.').next().unwrap_or_default());
         shell::filter(
             self.0.command().args(["--minify", "--charset=utf8", "--log-level=warning", &loader]),

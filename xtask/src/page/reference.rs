@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use crate::{Done, shell};
+use crate::{TaskResult, shell};
 
 /// Path of the sandbox reference in the built site.
 pub const REFERENCE: &str = "reference.md";
@@ -19,7 +19,7 @@ const SECTIONS: [(&str, &str); 4] = [
 ///
 /// # Errors
 /// Fails if a manual page cannot be read or lacks its section.
-pub fn reference() -> Done<String> {
+pub fn reference() -> TaskResult<String> {
     let mut all = String::new();
     for (path, heading) in SECTIONS {
         let manual = fs::read_to_string(shell::root().join(path))

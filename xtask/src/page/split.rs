@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use super::Form;
+use super::BuildMode;
 use super::module::Module;
 use crate::shell::Scratch;
-use crate::{Done, say, shell};
+use crate::{TaskResult, say, shell};
 
 /// The split point whose chunks contain the JavaScript API.
 pub const SESSION: &str = "session";
@@ -44,9 +44,9 @@ pub fn is_needed_by(point: &str, file: &str) -> bool {
 ///
 /// # Errors
 /// Returns the error from `split` only for `Form::Checked`. Other builds warn instead.
-pub fn attempt<T>(form: Form, warn: impl FnOnce(&str), split: impl FnOnce() -> Done<T>) -> Done<Option<T>> {
-    match (form != Form::Development).then(split).transpose() {
-        Err(why) if form != Form::Checked => {
+pub fn attempt<T>(form: BuildMode, warn: impl FnOnce(&str), split: impl FnOnce() -> TaskResult<T>) -> TaskResult<Option<T>> {
+    match (form != BuildMode::Development).then(split).transpose() {
+        Err(why) if form != BuildMode::Checked => {
             warn(&format!(
                 "cannot build the split page: {why}\nTrying it as one module, whose first screen loads more slowly. \
                  The splitter is tested with Rust {}.",
@@ -62,7 +62,7 @@ pub fn attempt<T>(form: Form, warn: impl FnOnce(&str), split: impl FnOnce() -> D
 ///
 /// # Errors
 /// Fails if the splitter or wasm-bindgen rejects the binary.
-pub fn split(name: &'static str, path: &Path, is_bare: bool) -> Done<(Module, Vec<Chunk>)> {
+pub fn split(name: &'static str, path: &Path, is_bare: bool) -> TaskResult<(Module, Vec<Chunk>)> {
     say::step("Splitting the page's module");
     let folder = Scratch::new("split")?;
     shell::run(shell::cargo().args(["run", "--locked", "--package", "splitter"]).arg(path).arg(&folder.0))?;
@@ -76,7 +76,7 @@ pub fn split(name: &'static str, path: &Path, is_bare: bool) -> Done<(Module, Ve
         points.entry(file).or_default().push(point.to_owned());
     }
     let chunks = points.into_iter().map(|(file, points)| Ok(Chunk { points, wasm: read(file)? }));
-    Ok((Module::of(name, &folder.0.join("main.wasm"), is_bare, true)?, chunks.collect::<Done<_>>()?))
+    Ok((Module::of(name, &folder.0.join("main.wasm"), is_bare, true)?, chunks.collect::<TaskResult<_>>()?))
 }
 
 /// Prepends `www/linker.js` to wasm-bindgen's script, and uses its chunk loaders instead of the splitter's.
@@ -100,16 +100,16 @@ mod tests {
 
     #[test]
     fn splitter_failure_is_fatal_only_in_checked_builds() {
-        let broken = || Done::<()>::Err("unknown relocation".to_owned());
+        let broken = || TaskResult::<()>::Err("unknown relocation".to_owned());
         let silent = |warning: &str| panic!("{warning}");
-        for form in [Form::Release, Form::Optimised] {
+        for form in [BuildMode::Release, BuildMode::Optimised] {
             let mut said = String::new();
             assert_eq!(attempt(form, |warning| said = warning.to_owned(), broken), Ok(None));
             assert!(said.contains("unknown relocation"), "{said}");
             assert_eq!(attempt(form, silent, || Ok(1)), Ok(Some(1)));
         }
-        assert!(attempt(Form::Checked, silent, broken).is_err());
-        assert_eq!(attempt(Form::Development, silent, broken), Ok(None));
+        assert!(attempt(BuildMode::Checked, silent, broken).is_err());
+        assert_eq!(attempt(BuildMode::Development, silent, broken), Ok(None));
     }
 
     #[test]

@@ -9,7 +9,7 @@ use super::catalogue::{CATALOGUE, catalogue};
 use super::files::Files;
 use super::html;
 use super::reference::{REFERENCE, reference};
-use crate::{Done, shell};
+use crate::{TaskResult, shell};
 
 /// Path of the lesson that a new session opens.
 pub const OPENING_LESSON: &str = "lessons/crossed-letters.md";
@@ -21,7 +21,7 @@ pub const WORDS: &str = "words/en.txt";
 ///
 /// # Errors
 /// Fails if a source file cannot be read.
-pub fn put_all(files: &mut Files) -> Done {
+pub fn put_all(files: &mut Files) -> TaskResult {
     for text in [names("lessons")?, names("recaps")?].concat() {
         files.put(&text, source(&text)?);
     }
@@ -46,7 +46,7 @@ pub fn put_all(files: &mut Files) -> Done {
 
 /// Adds the lessons from earlier releases that have a step missing from the current version. Only those are
 /// needed to grade old work.
-fn put_editions(files: &mut Files) -> Done {
+fn put_editions(files: &mut Files) -> TaskResult {
     // Skip stray files, such as those left by a file manager.
     for release in names("editions")?.iter().filter(|name| !name.contains('.')) {
         for name in names(release)?.iter().filter(|name| name.ends_with(".md")) {
@@ -65,7 +65,7 @@ fn put_editions(files: &mut Files) -> Done {
 ///
 /// # Errors
 /// Fails if a source file cannot be read.
-pub fn with_opening(html: &str) -> Done<String> {
+pub fn with_opening(html: &str) -> TaskResult<String> {
     let mut html = html.to_owned();
     for (name, text) in catalogue()?.lines().filter_map(|line| line.split_once(": ")) {
         html = html.replace(&format!("{{{name}}}"), &html::escape(text));
@@ -80,20 +80,20 @@ pub fn with_opening(html: &str) -> Done<String> {
 ///
 /// # Errors
 /// Fails if the file cannot be read.
-pub fn source(name: &str) -> Done<String> {
+pub fn source(name: &str) -> TaskResult<String> {
     fs::read_to_string(shell::root().join("www").join(name))
         .map_err(|why| format!("cannot read www/{name}: {why}"))
 }
 
 /// Lists the entries of a folder under `www`, as paths relative to `www`.
-fn names(folder: &str) -> Done<Vec<String>> {
+fn names(folder: &str) -> TaskResult<Vec<String>> {
     let entries = fs::read_dir(shell::root().join("www").join(folder))
         .map_err(|why| format!("cannot read www/{folder}: {why}"))?;
     Ok(entries.flatten().map(|entry| format!("{folder}/{}", entry.file_name().to_string_lossy())).collect())
 }
 
 /// Extracts the description of each fault from its module documentation, as (fault ID, Markdown).
-fn about_faults() -> Done<Vec<(String, String)>> {
+fn about_faults() -> TaskResult<Vec<(String, String)>> {
     let cannot = |why| format!("cannot read src/faults: {why}");
     let mut found = Vec::new();
     for entry in fs::read_dir(shell::root().join("src/faults")).map_err(cannot)? {

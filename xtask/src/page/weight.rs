@@ -8,9 +8,9 @@ use std::path::Path;
 
 use lightcone_pack::previews;
 
-use super::Form;
+use super::BuildMode;
 use super::files::Files;
-use crate::{Done, say, shell};
+use crate::{TaskResult, say, shell};
 
 /// Download size limits per route, in KB after Brotli, counting everything loaded before the route is
 /// interactive. `#play` loads the same as the front page, and `#thruster` represents lessons that do not need
@@ -25,7 +25,7 @@ pub type Loaded = [Vec<String>; LIMITS.len()];
 ///
 /// # Errors
 /// Fails if compression fails or a `Checked` build exceeds a limit.
-pub fn compress_and_check(folder: &Path, files: &Files, loaded: &Loaded, form: Form) -> Done {
+pub fn compress_and_check(folder: &Path, files: &Files, loaded: &Loaded, form: BuildMode) -> TaskResult {
     if shell::find("node").is_none() {
         say::warning("no Node: the page works, but has no .br and .gz files, and its size is not checked.");
         return Ok(());
@@ -34,10 +34,10 @@ pub fn compress_and_check(folder: &Path, files: &Files, loaded: &Loaded, form: F
     // Skip `learn/`: few visitors load those pages, and PNGs are already compressed.
     let names = files.0.keys().filter(|name| !name.starts_with(previews::FOLDER));
     let is_weighed = |name: &String| loaded.iter().any(|names| names.contains(name));
-    let (best, quick): (Vec<_>, Vec<_>) = names.partition(|name| form != Form::Checked || is_weighed(name));
+    let (best, quick): (Vec<_>, Vec<_>) = names.partition(|name| form != BuildMode::Checked || is_weighed(name));
     say::step("Compressing the files");
     shell::run(shell::command("node").arg(script).args(best).arg("--quick").args(quick).current_dir(folder))?;
-    let weight = |names: &[String], ending: &str| -> Done<u64> {
+    let weight = |names: &[String], ending: &str| -> TaskResult<u64> {
         let size = |name| {
             let path = folder.join(format!("{name}.{ending}"));
             Ok(fs::metadata(&path).map_err(|why| format!("cannot read {}: {why}", path.display()))?.len())
@@ -55,7 +55,7 @@ pub fn compress_and_check(folder: &Path, files: &Files, loaded: &Loaded, form: F
     check(&sums, form)
 }
 
-fn check(sums: &[u64], form: Form) -> Done {
+fn check(sums: &[u64], form: BuildMode) -> TaskResult {
     let mut over = Vec::new();
     for ((address, limit), sum) in LIMITS.into_iter().zip(sums) {
         let excess = sum.saturating_sub(limit * 1_000);
@@ -65,7 +65,7 @@ fn check(sums: &[u64], form: Form) -> Done {
         return Ok(());
     }
     let sentence = over.join(", and ");
-    if form == Form::Checked {
+    if form == BuildMode::Checked {
         return Err(format!(
             "{sentence}. Look for a new reference from that screen or the shell to the session's code, to the catalogue \
              of scenes or to a table of functions: see \"Split points\" in docs/development/architecture.md."
@@ -82,15 +82,15 @@ mod tests {
     #[test]
     fn exceeding_a_size_limit_is_fatal_only_in_checked_builds() {
         let full = LIMITS.map(|(_, limit)| limit * 1_000);
-        assert_eq!(check(&full, Form::Checked), Ok(()));
+        assert_eq!(check(&full, BuildMode::Checked), Ok(()));
         for (place, (address, _)) in LIMITS.into_iter().enumerate() {
             let mut over = full;
             over[place] += 1;
             assert!(
-                check(&over, Form::Checked)
+                check(&over, BuildMode::Checked)
                     .is_err_and(|why| why.starts_with(&format!("{address} loads 1 bytes over")))
             );
-            assert_eq!(check(&over, Form::Release).and(check(&over, Form::Optimised)), Ok(()));
+            assert_eq!(check(&over, BuildMode::Release).and(check(&over, BuildMode::Optimised)), Ok(()));
         }
     }
 }

@@ -6,14 +6,14 @@ use std::sync::{Arc, Mutex};
 
 use lightcone_server::{Content, Site};
 
-use crate::page::Form;
+use crate::page::BuildMode;
 use crate::say::{self, Stopwatch};
 
 /// The build status of the page being served.
 #[derive(Clone)]
 pub enum State {
     /// The first build is running.
-    Building(Form, Stopwatch),
+    Building(BuildMode, Stopwatch),
     /// The first build has failed with this error.
     Failed(String),
     /// The page is built. Holds the number of rebuilds so far.
@@ -29,7 +29,7 @@ pub struct Served {
 
 impl Served {
     /// Creates a site whose first build is just starting.
-    pub fn new(folder: PathBuf, form: Form) -> Self {
+    pub fn new(folder: PathBuf, form: BuildMode) -> Self {
         Self { folder, state: Arc::new(Mutex::new(State::Building(form, Stopwatch::start()))) }
     }
 
@@ -108,7 +108,7 @@ mod tests {
     fn every_file_has_status_503_until_the_page_is_ready_and_each_state_reloads() {
         let folder = Scratch::new("served").unwrap();
         std::fs::write(folder.0.join("index.html"), "the shop").unwrap();
-        let (server, site) = (Server::bind(0).unwrap(), Served::new(folder.0.clone(), Form::Development));
+        let (server, site) = (Server::bind(0).unwrap(), Served::new(folder.0.clone(), BuildMode::Development));
         let (url, shared) = (server.url(), site.clone());
         std::thread::spawn(move || server.run(shared));
         let get = |path: &str, status: u16| {

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use crate::tools::conda;
 use crate::tools::rust::cargo_home;
-use crate::{Done, shell};
+use crate::{TaskResult, shell};
 
 const VERSION: &str = "1.7.12";
 
@@ -16,7 +16,7 @@ const ADVICE: &str = "The check of the workflows needs actionlint: put it on the
 ///
 /// # Errors
 /// Returns installation advice if it cannot be installed.
-pub fn install() -> Done<PathBuf> {
+pub fn install() -> TaskResult<PathBuf> {
     let prefix = cargo_home().join("lightcone").join(format!("actionlint-{VERSION}"));
     let ours = prefix.join("bin").join(format!("actionlint{}", std::env::consts::EXE_SUFFIX));
     let find = || shell::find("actionlint").or_else(|| ours.is_file().then(|| ours.clone()));

@@ -3,7 +3,7 @@
 use std::ffi::OsString;
 use std::path::PathBuf;
 
-use crate::{Done, shell, tools::system};
+use crate::{TaskResult, shell, tools::system};
 
 const ADVICE: &str = "The tests need Chromium (or Chrome) and its driver: install both, and name them in the variables CHROMIUM and CHROMEDRIVER if they are not on the search path.";
 
@@ -34,7 +34,7 @@ pub struct Browser {
 ///
 /// # Errors
 /// Returns installation advice if they cannot be installed.
-pub fn install() -> Done<Browser> {
+pub fn install() -> TaskResult<Browser> {
     if let Some(browser) = find()? {
         return Ok(browser);
     }
@@ -50,7 +50,7 @@ pub fn install() -> Done<Browser> {
 ///
 /// # Errors
 /// Fails if `CHROMIUM` or `CHROMEDRIVER` names a file that does not exist.
-pub fn find() -> Done<Option<Browser>> {
+pub fn find() -> TaskResult<Option<Browser>> {
     let named = chosen("CHROMIUM")?;
     let headless = named.clone().or_else(|| shell::find(HEADLESS_SHELL));
     let chromium = named.or_else(|| {
@@ -75,7 +75,7 @@ pub fn find() -> Done<Option<Browser>> {
 ///
 /// # Errors
 /// Returns installation advice if the font cannot be installed.
-pub fn install_font() -> Done {
+pub fn install_font() -> TaskResult {
     if !cfg!(target_os = "linux") {
         return Ok(());
     }
@@ -90,7 +90,7 @@ pub fn install_font() -> Done {
 ///
 /// # Errors
 /// Returns installation advice if it cannot be installed.
-pub fn install_firefox() -> Done<PathBuf> {
+pub fn install_firefox() -> TaskResult<PathBuf> {
     if let Some(firefox) = find_firefox()? {
         return Ok(firefox);
     }
@@ -98,7 +98,7 @@ pub fn install_firefox() -> Done<PathBuf> {
     find_firefox()?.ok_or_else(|| FIREFOX_ADVICE.to_owned())
 }
 
-fn find_firefox() -> Done<Option<PathBuf>> {
+fn find_firefox() -> TaskResult<Option<PathBuf>> {
     let on_path = || ["firefox-esr", "firefox"].into_iter().find_map(shell::find);
     let on_macos =
         || Some(PathBuf::from("/Applications/Firefox.app/Contents/MacOS/firefox")).filter(|it| it.is_file());
@@ -109,7 +109,7 @@ fn find_firefox() -> Done<Option<PathBuf>> {
 ///
 /// # Errors
 /// Returns installation advice if they cannot be installed.
-pub fn install_webkit() -> Done {
+pub fn install_webkit() -> TaskResult {
     if ["WebKitWebDriver", "xvfb-run", "xauth"].into_iter().all(|name| shell::find(name).is_some()) {
         return Ok(());
     }
@@ -122,11 +122,11 @@ pub fn install_webkit() -> Done {
 
 /// Returns the executable named by an environment variable, if set. A nonexistent path is an error, because a
 /// silent fallback would test the wrong browser.
-fn chosen(variable: &str) -> Done<Option<PathBuf>> {
+fn chosen(variable: &str) -> TaskResult<Option<PathBuf>> {
     program_in(variable, std::env::var_os(variable))
 }
 
-fn program_in(variable: &str, value: Option<OsString>) -> Done<Option<PathBuf>> {
+fn program_in(variable: &str, value: Option<OsString>) -> TaskResult<Option<PathBuf>> {
     let Some(path) = value.filter(|value| value != DRIVER).map(PathBuf::from) else {
         return Ok(None);
     };

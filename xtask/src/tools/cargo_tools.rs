@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 use crate::tools::conda;
 use crate::tools::rust::cargo_home;
-use crate::{Done, say, shell};
+use crate::{TaskResult, say, shell};
 
 /// The trunk version to install: the oldest that the project supports, and the newest that compiles with its
 /// minimum Rust version. The manual also names it.
@@ -40,7 +40,7 @@ struct Tool {
 ///
 /// # Errors
 /// Fails if trunk cannot be built.
-pub fn install_trunk() -> Done<PathBuf> {
+pub fn install_trunk() -> TaskResult<PathBuf> {
     trunk().ensure()
 }
 
@@ -49,7 +49,7 @@ pub fn install_trunk() -> Done<PathBuf> {
 ///
 /// # Errors
 /// Fails if wasm-pack cannot be built.
-pub fn install_wasm_pack() -> Done<PathBuf> {
+pub fn install_wasm_pack() -> TaskResult<PathBuf> {
     let tool = Tool {
         krate: "wasm-pack",
         program: "wasm-pack",
@@ -66,7 +66,7 @@ pub fn install_wasm_pack() -> Done<PathBuf> {
 ///
 /// # Errors
 /// Fails if it cannot be built, or `Cargo.lock` has no version of wasm-bindgen.
-pub fn install_wasm_bindgen() -> Done<PathBuf> {
+pub fn install_wasm_bindgen() -> TaskResult<PathBuf> {
     wasm_bindgen()?.ensure()
 }
 
@@ -82,7 +82,7 @@ fn trunk() -> Tool {
     }
 }
 
-fn wasm_bindgen() -> Done<Tool> {
+fn wasm_bindgen() -> TaskResult<Tool> {
     let lock = std::fs::read_to_string(shell::root().join("Cargo.lock"))
         .map_err(|why| format!("cannot read Cargo.lock: {why}"))?;
     let version = locked_version(&lock, "wasm-bindgen")
@@ -101,7 +101,7 @@ fn wasm_bindgen() -> Done<Tool> {
 
 impl Tool {
     /// Returns the folder that contains the required version of the tool, installing it if necessary.
-    fn ensure(&self) -> Done<PathBuf> {
+    fn ensure(&self) -> TaskResult<PathBuf> {
         let private = private_root(self.krate, &self.version);
         if self.is_right(&private.join("bin").join(self.program)) {
             return Ok(private.join("bin"));
@@ -151,7 +151,7 @@ impl Tool {
             && self.is_right(&root.join("bin").join(self.program))
     }
 
-    fn build(&self, root: &Path) -> Done {
+    fn build(&self, root: &Path) -> TaskResult {
         say::step(&format!(
             "Installing {} {} into {} (once; {} on two cores)",
             self.krate,

@@ -4,7 +4,7 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::{Done, say, shell, tools::system};
+use crate::{TaskResult, say, shell, tools::system};
 
 const MIN_NODE: u32 = 18;
 
@@ -15,7 +15,7 @@ pub const ADVICE: &str = "Node 18.19 or newer with npm is needed: install it fro
 ///
 /// # Errors
 /// Returns installation advice if Node cannot be installed, or an error if npm fails.
-pub fn install() -> Done {
+pub fn install() -> TaskResult {
     if !is_recent("node") || shell::capture(npm().arg("--version")).is_none() {
         system::install(&["nodejs", "npm"], "Installing Node (once; about two minutes)", ADVICE)?;
         if !is_recent("node") {
@@ -44,7 +44,7 @@ pub fn folder() -> PathBuf {
 ///
 /// # Errors
 /// Fails if the lock file cannot be read or npm fails.
-pub fn packages(folder: &Path) -> Done {
+pub fn packages(folder: &Path) -> TaskResult {
     let stamp = folder.join("node_modules/.installed-lock.json");
     let lock = std::fs::read(folder.join("package-lock.json"))
         .map_err(|why| format!("cannot read package-lock.json in {}: {why}", folder.display()))?;

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use crate::{Done, say, shell};
+use crate::{TaskResult, say, shell};
 
 /// The WebAssembly target triple for which the page is compiled.
 pub const WASM: &str = "wasm32-unknown-unknown";
@@ -11,7 +11,7 @@ pub const WASM: &str = "wasm32-unknown-unknown";
 ///
 /// # Errors
 /// Fails if `rustc` cannot be run.
-pub fn sysroot() -> Done<PathBuf> {
+pub fn sysroot() -> TaskResult<PathBuf> {
     let sysroot = shell::capture(shell::command("rustc").args(["--print", "sysroot"]))
         .ok_or("`rustc` does not run. Install Rust with rustup (rustup.rs) and try again.")?;
     Ok(sysroot.into())
@@ -24,13 +24,13 @@ pub fn cargo_home() -> PathBuf {
 }
 
 /// Installs the WebAssembly target if it is missing.
-pub fn wasm_target() -> Done {
+pub fn wasm_target() -> TaskResult {
     target(WASM)
 }
 
 /// Installs the musl target for the host architecture and its C compiler, if missing. Returns the target
 /// triple.
-pub fn musl_target() -> Done<String> {
+pub fn musl_target() -> TaskResult<String> {
     let name = format!("{}-unknown-linux-musl", std::env::consts::ARCH);
     target(&name)?;
     if shell::find("musl-gcc").is_none() {
@@ -40,7 +40,7 @@ pub fn musl_target() -> Done<String> {
     Ok(name)
 }
 
-fn target(name: &str) -> Done {
+fn target(name: &str) -> TaskResult {
     if sysroot()?.join("lib/rustlib").join(name).join("lib").is_dir() {
         return Ok(());
     }
@@ -49,7 +49,7 @@ fn target(name: &str) -> Done {
 }
 
 /// Installs rustfmt and clippy if they are missing, as with rustup's minimal profile.
-pub fn components() -> Done {
+pub fn components() -> TaskResult {
     for (program, component) in [("rustfmt", "rustfmt"), ("clippy-driver", "clippy")] {
         if shell::capture(shell::command(program).arg("--version")).is_none() {
             rustup(
@@ -62,7 +62,7 @@ pub fn components() -> Done {
     Ok(())
 }
 
-fn rustup(arguments: &[&str], saying: &str, thing: &str) -> Done {
+fn rustup(arguments: &[&str], saying: &str, thing: &str) -> TaskResult {
     if shell::find("rustup").is_none() {
         return Err(format!(
             "{thing} is missing and there is no rustup to add it. Install it with your system's packages, or install Rust with rustup (rustup.rs)."

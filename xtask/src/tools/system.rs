@@ -1,13 +1,13 @@
 //! Installs operating system packages. Only Debian is supported; elsewhere the user is told what to install.
 
-use crate::{Done, say, shell};
+use crate::{TaskResult, say, shell};
 
 /// Installs packages with apt, as root or through passwordless `sudo`.
 ///
 /// # Errors
 /// Fails on systems other than Debian, without sufficient privileges, or if apt fails. The error includes
 /// `otherwise`, which tells the user what to install manually.
-pub fn install(packages: &[&str], saying: &str, otherwise: &str) -> Done {
+pub fn install(packages: &[&str], saying: &str, otherwise: &str) -> TaskResult {
     if !is_debian() {
         return Err(otherwise.to_owned());
     }

@@ -4,7 +4,7 @@ use lightcone_engine::base::Sort;
 use std::ops::Range;
 
 use crate::history::constraints::{Item, Step};
-use crate::history::texts::{Content, Texts};
+use crate::history::texts::{Content, ValueHashes};
 use crate::history::{Budget, Value};
 
 /// The work units charged per stored pair of a write and a value, which bounds the memory that the pairs use.
@@ -37,13 +37,13 @@ impl Wanted {
 
 /// The values that an item reads (`wants`) and could produce (`makes`), as indices into `Demand::wanted`.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Ties {
+pub(super) struct ItemValues {
     pub(super) wants: Vec<u32>,
     pub(super) makes: Vec<u32>,
 }
 
 pub(super) struct Demand<'a> {
-    texts: &'a Texts,
+    texts: &'a ValueHashes,
     /// All values that are read, sorted by key and value.
     wanted: Vec<Wanted>,
     /// The index in `wanted` at which each key's values begin.
@@ -51,12 +51,12 @@ pub(super) struct Demand<'a> {
     /// For each key, the number of needed values with no writer left, and the XOR of their indices. If there
     /// is only one, the XOR is its index.
     orphans: Vec<(u32, u32)>,
-    pub(super) ties: Vec<Ties>,
+    pub(super) ties: Vec<ItemValues>,
 }
 
 impl<'a> Demand<'a> {
     /// Indexes the reads and writes of `items`. Returns `None` if the budget runs out.
-    pub(super) fn of(items: &[Item], keys: usize, texts: &'a Texts, budget: &mut Budget<'_>) -> Option<Self> {
+    pub(super) fn of(items: &[Item], keys: usize, texts: &'a ValueHashes, budget: &mut Budget<'_>) -> Option<Self> {
         let steps =
             || items.iter().enumerate().flat_map(|(at, it)| it.steps.iter().map(move |step| (at, *step)));
         let read = |Step { key, action }| Some((key, action.found()?));
@@ -70,7 +70,7 @@ impl<'a> Demand<'a> {
             wanted: values.iter().map(unread).collect(),
             starts: (0..=keys as u32).map(|key| values.partition_point(|it| it.0 < key)).collect(),
             orphans: vec![(0, 0); keys],
-            ties: vec![Ties::default(); items.len()],
+            ties: vec![ItemValues::default(); items.len()],
         };
         for (item, step) in steps() {
             if let Some(index) = read(step).and_then(|it| values.binary_search(&it).ok()) {

@@ -7,7 +7,7 @@
 /// How a stored key is exported to a hand-in and merged on restore. All variants except `Graded` are part of
 /// the backup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Carried {
+pub(super) enum MergePolicy {
     /// The value is exported in the graded part of the hand-in, not in the backup.
     Graded,
     /// A single value. On restore, an existing value in the browser is kept.
@@ -32,36 +32,36 @@ pub(super) enum Carried {
 pub(super) const EARLIER_FIGURE: &str = "figure";
 
 /// The storage key patterns of the learner's work, each with its merge policy.
-pub(super) const CARRIED: &[(&str, Carried)] = &[
-    ("puzzle-*/moves", Carried::Moves),
-    ("puzzle-*/patch", Carried::Single),
-    ("puzzle-*/cured", Carried::Single),
-    ("puzzle-*", Carried::Win),
-    ("dares", Carried::Words),
-    (crate::lab::debris::TICKS, Carried::Words),
-    ("practised-*", Carried::Words),
-    ("tried-*", Carried::Tries),
-    ("unfinished-*", Carried::Single),
-    ("exam", Carried::Single),
-    ("exam-*", Carried::Sitting),
-    (EARLIER_FIGURE, Carried::Draft),
-    ("figure-*", Carried::Draft),
-    ("program-*", Carried::Draft),
-    ("write-*-before", Carried::Single),
-    ("write-*", Carried::Graded),
-    ("passed-*", Carried::Graded),
-    ("solved-*", Carried::Graded),
-    ("shown-*", Carried::Graded),
-    ("name", Carried::Graded),
-    ("student-number", Carried::Graded),
-    ("progress-*", Carried::Graded),
-    ("steps-*", Carried::Graded),
-    ("lesson-*", Carried::Graded),
-    ("evidence-*", Carried::Graded),
-    ("first-*", Carried::Graded),
-    ("is-challenge-*", Carried::Graded),
-    ("restored-*", Carried::Graded),
-    ("unforced", Carried::Graded),
+pub(super) const CARRIED: &[(&str, MergePolicy)] = &[
+    ("puzzle-*/moves", MergePolicy::Moves),
+    ("puzzle-*/patch", MergePolicy::Single),
+    ("puzzle-*/cured", MergePolicy::Single),
+    ("puzzle-*", MergePolicy::Win),
+    ("dares", MergePolicy::Words),
+    (crate::lab::debris::TICKS, MergePolicy::Words),
+    ("practised-*", MergePolicy::Words),
+    ("tried-*", MergePolicy::Tries),
+    ("unfinished-*", MergePolicy::Single),
+    ("exam", MergePolicy::Single),
+    ("exam-*", MergePolicy::Sitting),
+    (EARLIER_FIGURE, MergePolicy::Draft),
+    ("figure-*", MergePolicy::Draft),
+    ("program-*", MergePolicy::Draft),
+    ("write-*-before", MergePolicy::Single),
+    ("write-*", MergePolicy::Graded),
+    ("passed-*", MergePolicy::Graded),
+    ("solved-*", MergePolicy::Graded),
+    ("shown-*", MergePolicy::Graded),
+    ("name", MergePolicy::Graded),
+    ("student-number", MergePolicy::Graded),
+    ("progress-*", MergePolicy::Graded),
+    ("steps-*", MergePolicy::Graded),
+    ("lesson-*", MergePolicy::Graded),
+    ("evidence-*", MergePolicy::Graded),
+    ("first-*", MergePolicy::Graded),
+    ("is-challenge-*", MergePolicy::Graded),
+    ("restored-*", MergePolicy::Graded),
+    ("unforced", MergePolicy::Graded),
 ];
 
 /// The storage key patterns that a hand-in omits. The hand-in dialog and `docs/grading.md` list the same
@@ -101,9 +101,9 @@ fn fits(pattern: &str, key: &str) -> bool {
 }
 
 /// Returns the merge policy for `key`, or `None` if the key is not part of the backup.
-pub(super) fn item(key: &str) -> Option<Carried> {
+pub(super) fn item(key: &str) -> Option<MergePolicy> {
     let (_, carried) = CARRIED.iter().find(|(pattern, _)| fits(pattern, key))?;
-    Some(*carried).filter(|it| *it != Carried::Graded)
+    Some(*carried).filter(|it| *it != MergePolicy::Graded)
 }
 
 /// Returns whether a hand-in includes `key`, or `None` if the key is unknown.

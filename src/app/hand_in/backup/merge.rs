@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::draft::Draft;
-use super::keys::{self, Carried};
+use super::keys::{self, MergePolicy};
 use super::{Backup, Store, free_key};
 use crate::practice::exam::{Exam, Sitting};
 
@@ -23,15 +23,15 @@ impl Backup {
         for (key, theirs) in &self.items {
             let known = own.get(key);
             let merged = match keys::item(key) {
-                Some(Carried::Single) => known.is_empty().then(|| theirs.clone()),
-                Some(Carried::Words) => Some(united(known, theirs, |word| word)),
-                Some(Carried::Tries) => Some(united(known, theirs, |it| it.trim_start_matches(['+', '-']))),
-                Some(Carried::Win) => self.has_better_win(&own, key).then(|| theirs.clone()),
-                Some(Carried::Moves) => {
+                Some(MergePolicy::Single) => known.is_empty().then(|| theirs.clone()),
+                Some(MergePolicy::Words) => Some(united(known, theirs, |word| word)),
+                Some(MergePolicy::Tries) => Some(united(known, theirs, |it| it.trim_start_matches(['+', '-']))),
+                Some(MergePolicy::Win) => self.has_better_win(&own, key).then(|| theirs.clone()),
+                Some(MergePolicy::Moves) => {
                     self.has_better_win(&own, key.trim_end_matches(MOVES)).then(|| theirs.clone())
                 }
-                Some(Carried::Sitting) => sitting(key, known, theirs),
-                Some(Carried::Draft | Carried::Graded) | None => None,
+                Some(MergePolicy::Sitting) => sitting(key, known, theirs),
+                Some(MergePolicy::Draft | MergePolicy::Graded) | None => None,
             };
             if let Some(merged) = merged.filter(|merged| merged != known) {
                 store.set(key, &merged);

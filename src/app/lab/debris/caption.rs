@@ -8,7 +8,7 @@ use lightcone_words::say;
 
 use super::sentences::{self, seconds};
 use super::{
-    Deed, Inquiry, SECURE, Study, asks_for_forgery, card, clock, gesture, is_whole, last_deed, next_fault,
+    LastAction, Inquiry, SECURE, AnalysedRun, asks_for_forgery, card, clock, gesture, is_whole, last_deed, next_fault,
     pair, selected, study,
 };
 use crate::Model;
@@ -27,12 +27,12 @@ pub struct Caption {
     /// The instruction that tells the learner what to do next.
     pub task: String,
     /// The target of the button beside the caption, or `None` if there is no button.
-    pub onward: Option<Onward>,
+    pub onward: Option<CaptionTarget>,
 }
 
 /// The destination of the button in the debris scene's caption.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Onward {
+pub enum CaptionTarget {
     /// Goes to the first fault that the learner has not overcome.
     NextFault,
     /// Goes to a slide of the tour that compares the three kinds of clock.
@@ -50,14 +50,14 @@ pub fn caption(model: &Model) -> Option<Caption> {
     if let Some(inquiry) = Inquiry::of(model) {
         return Some(inquiry.caption(model, run));
     }
-    let has_pair = selected(model).is_some() && last_deed(model) != Some(Deed::Stepped);
+    let has_pair = selected(model).is_some() && last_deed(model) != Some(LastAction::Stepped);
     let mut caption = match is_whole(model, run) {
         is_whole if is_of_harness(&run.spec) && (is_whole || has_pair) => of_counterexample(model, run),
         false => of_step(model, run),
         true => of_verdict(model, &study),
     };
     if is_of_harness(&run.spec) {
-        caption.onward = Some(Onward::OwnRun);
+        caption.onward = Some(CaptionTarget::OwnRun);
     } else if caption.task.is_empty() && !caption.links_retries {
         caption.task = task(model, &study);
     }
@@ -97,19 +97,19 @@ fn of_counterexample(model: &Model, run: &Run) -> Caption {
     Caption { headline, is_good, remark, ..Caption::default() }
 }
 
-fn of_verdict(model: &Model, study: &Study) -> Caption {
+fn of_verdict(model: &Model, study: &AnalysedRun) -> Caption {
     let (run, deed) = (&study.run, last_deed(model));
-    let is_found = deed == Some(Deed::FoundForgery);
+    let is_found = deed == Some(LastAction::FoundForgery);
     let is_lucky = study.is_rescued && !run.flights.iter().any(|it| it.added.is_some() && run.carries(it));
     let links_retries =
-        deed == Some(Deed::Earned) && study.rescued_from == Some("reliable") && selected(model).is_none();
+        deed == Some(LastAction::Earned) && study.rescued_from == Some("reliable") && selected(model).is_none();
     let remark = match selected(model) {
         _ if asks_for_forgery(model, run) => String::new(),
         event if is_found && event == run.first_wrong_vector() => say!("debris.sign-stamps").to_owned(),
         Some(_) => card::relation(run, pair(model, run)).to_owned(),
         None if links_retries => say!("debris.hindsight").to_owned(),
-        None if deed == Some(Deed::FlippedInVain) => say!("debris.flip-in-vain").to_owned(),
-        None if deed == Some(Deed::Overreached) => say!("debris.only-neighbours").to_owned(),
+        None if deed == Some(LastAction::FlippedInVain) => say!("debris.flip-in-vain").to_owned(),
+        None if deed == Some(LastAction::Overreached) => say!("debris.only-neighbours").to_owned(),
         None if let Some(fault) = study.rescued_from => moral(fault).to_owned(),
         None if is_lucky => say!("debris.luck").to_owned(),
         None if run.flights.iter().any(|it| outruns_wall(run, it)) => say!("debris.outruns-wall").to_owned(),
@@ -122,16 +122,16 @@ fn of_verdict(model: &Model, study: &Study) -> Caption {
     };
     let headline = match deed {
         _ if asks_for_forgery(model, run) => selected(model).map(|event| wrong_guess(run, event)),
-        Some(Deed::FoundForgery) => forgery(run),
-        Some(Deed::Added | Deed::Overreached) => miss(run),
+        Some(LastAction::FoundForgery) => forgery(run),
+        Some(LastAction::Added | LastAction::Overreached) => miss(run),
         _ => None,
     };
     let is_healthy = run.faults().is_empty() && run.plan.partition.is_none();
     let is_done = is_found || study.rescued_from.is_some_and(|it| model.debris.ticks.contains(&it));
     let onward = match next_fault(model) {
-        Some(SECURE) => Onward::Inquiry(Inquiry::FIRST),
-        Some(_) => Onward::NextFault,
-        None => Onward::Harness,
+        Some(SECURE) => CaptionTarget::Inquiry(Inquiry::FIRST),
+        Some(_) => CaptionTarget::NextFault,
+        None => CaptionTarget::Harness,
     };
     Caption {
         headline: headline.unwrap_or_else(|| sentences::verdict(study)),
@@ -209,7 +209,7 @@ fn progress(run: &Run) -> Option<String> {
     ))
 }
 
-fn task(model: &Model, study: &Study) -> String {
+fn task(model: &Model, study: &AnalysedRun) -> String {
     let (run, ticks) = (&study.run, &model.debris.ticks);
     let is_alone = run.faults().len() == 1 && run.plan.partition.is_none();
     let lacks_tick = is_alone && !ticks.contains(&run.faults()[0]);

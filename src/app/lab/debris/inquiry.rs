@@ -7,7 +7,7 @@ use lightcone_course::scenes::debris::run::Run;
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_words::say;
 
-use super::{Caption, Deed, Onward, card, clock, last_deed, selected, sentences};
+use super::{Caption, LastAction, CaptionTarget, card, clock, last_deed, selected, sentences};
 use crate::Model;
 use crate::lab::undo;
 
@@ -27,7 +27,7 @@ impl Inquiry {
 
     /// Returns the slide on screen, if any. Playback, a selection or a drag suspends the slide.
     pub(super) fn of(model: &Model) -> Option<Self> {
-        let Deed::Inquired { has_arrows } = last_deed(model)? else { return None };
+        let LastAction::Inquired { has_arrows } = last_deed(model)? else { return None };
         let is_undisturbed =
             undo::is_at_end(model) && selected(model).is_none() && model.debris.gesture.cursor.is_none();
         Some(Self { clock: clock(model).filter(|_| is_undisturbed)?, has_arrows })
@@ -52,10 +52,10 @@ impl Inquiry {
     }
 
     /// Returns the navigation target of the next slide if `by` is 1, or of the previous slide if it is -1.
-    pub(super) fn onward(self, by: isize) -> Onward {
+    pub(super) fn onward(self, by: isize) -> CaptionTarget {
         let index = self.index().saturating_add_signed(by);
-        let picture = |&clock| Onward::Inquiry(Self { clock, has_arrows: index.is_multiple_of(2) });
-        Clock::ALL.get(index / 2).map_or(Onward::NextFault, picture)
+        let picture = |&clock| CaptionTarget::Inquiry(Self { clock, has_arrows: index.is_multiple_of(2) });
+        Clock::ALL.get(index / 2).map_or(CaptionTarget::NextFault, picture)
     }
 
     pub(super) fn caption(self, model: &Model, run: &Run) -> Caption {

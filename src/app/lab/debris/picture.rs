@@ -2,11 +2,11 @@
 
 use lightcone_course::scenes::debris::harness::{Clock, Stamped};
 use lightcone_course::scenes::debris::plan::{END, Plan};
-use lightcone_course::scenes::debris::run::{Flight, Run, Trouble};
+use lightcone_course::scenes::debris::run::{Flight, Run, FailureCause};
 use lightcone_course::scenes::debris::{NODES, SCENE};
 use lightcone_diagram::shape::Drawing;
 use lightcone_diagram::theme::Tone;
-use lightcone_diagram::timetable::{Arrow, Dot, Label, Sign, Stretch, Timetable};
+use lightcone_diagram::timetable::{Arrow, Dot, Label, Sign, Stretch, DebrisDiagram};
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
 use lightcone_words::say;
 
@@ -32,7 +32,7 @@ struct View<'a> {
 }
 
 /// Builds the diagram of the current run, including a preview of any drag in progress.
-pub fn picture(model: &Model) -> Option<Timetable> {
+pub fn picture(model: &Model) -> Option<DebrisDiagram> {
     let (study, gesture) = (study(model)?, model.debris.gesture);
     let parted = gesture
         .partition
@@ -65,7 +65,7 @@ pub fn picture(model: &Model) -> Option<Timetable> {
         let received = arrow.received.map(|(at, _)| (at, None));
         Some(Arrow { sent: (arrow.sent.0, None), received, ..arrow })
     });
-    let mut timetable = Timetable {
+    let mut timetable = DebrisDiagram {
         title: say!("debris.picture").to_owned(),
         lanes: NodeId::first(NODES).map(|node| run.trace().shown_name(node).to_owned()).collect(),
         end: secs(END),
@@ -115,7 +115,7 @@ fn harm(sign: Option<Sign>, text: &str) -> Label {
 
 /// Returns whether `flight` is a photo that is lost but still occupies the low-bandwidth link.
 fn holds_link(flight: &Flight) -> bool {
-    flight.loss.is_some() && matches!(flight.delay, Some((Trouble::Size, _)))
+    flight.loss.is_some() && matches!(flight.delay, Some((FailureCause::Size, _)))
 }
 
 /// Returns a key that identifies a message across runs.
@@ -236,15 +236,15 @@ impl View<'_> {
         let takes = seconds(flight.comes.since(flight.leaves).0);
         let trouble = match sentences::cause(self.run, flight) {
             _ if flight.copy > 0 => Some(harm(None, say!("debris.label-copy"))),
-            Some(Trouble::Leak) => Some(harm(Some(Sign::Leak), say!("debris.label-lost"))),
-            Some(Trouble::Latency) if self.clock.is_none() && flight.is_warning => {
+            Some(FailureCause::Leak) => Some(harm(Some(Sign::Leak), say!("debris.label-lost"))),
+            Some(FailureCause::Latency) if self.clock.is_none() && flight.is_warning => {
                 Some(harm(Some(Sign::Snail), &say!("debris.label-slow", takes)))
             }
-            Some(Trouble::StaleAddress) if holds_link(flight) => {
+            Some(FailureCause::StaleAddress) if holds_link(flight) => {
                 Some(harm(Some(Sign::Photo), say!("debris.label-misaddressed")))
             }
-            Some(Trouble::Queue) => Some(harm(Some(Sign::Queue), say!("debris.label-queued"))),
-            Some(Trouble::OldRadio) => Some(harm(Some(Sign::Radio), say!("debris.label-radio"))),
+            Some(FailureCause::Queue) => Some(harm(Some(Sign::Queue), say!("debris.label-queued"))),
+            Some(FailureCause::OldRadio) => Some(harm(Some(Sign::Radio), say!("debris.label-radio"))),
             _ => None,
         };
         let is_altered = !self.hides_forgery && self.run.is_altered(flight);
@@ -273,10 +273,10 @@ fn walls(run: &Run) -> Vec<Stretch> {
         lane: wall.below.index(),
         times: (secs(wall.from), secs(wall.until)),
         label: match trouble {
-            Trouble::Firewall => harm(Some(Sign::Flame), say!("debris.label-firewall")),
+            FailureCause::Firewall => harm(Some(Sign::Flame), say!("debris.label-firewall")),
             _ => harm(None, say!("debris.label-partition")),
         },
-        is_movable: trouble == Trouble::Partition && run.plan.partition.is_some(),
+        is_movable: trouble == FailureCause::Partition && run.plan.partition.is_some(),
     });
     walls.collect()
 }

@@ -2,13 +2,13 @@
 
 use lightcone_course::scenes::debris::harness::{Clock, Stamped};
 use lightcone_course::scenes::debris::plan::{DRACO, TENTH};
-use lightcone_course::scenes::debris::rescue::Miss;
-use lightcone_course::scenes::debris::run::{Flight, Run, Trouble};
+use lightcone_course::scenes::debris::rescue::MissReason;
+use lightcone_course::scenes::debris::run::{Flight, Run, FailureCause};
 use lightcone_course::scenes::debris::{NEGLIGIBLE, Stamp};
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_words::say;
 
-use super::Study;
+use super::AnalysedRun;
 
 /// Formats nanoseconds as seconds with one decimal place.
 pub(super) fn seconds(nanos: u64) -> String {
@@ -43,10 +43,10 @@ fn subject(run: &Run, flight: &Flight) -> String {
 
 /// Returns why a message was lost, or else the main cause of its delay. If it was queued before it reached a
 /// busy receiver, the queue takes precedence.
-pub(super) fn cause(run: &Run, flight: &Flight) -> Option<Trouble> {
+pub(super) fn cause(run: &Run, flight: &Flight) -> Option<FailureCause> {
     let is_queued = flight.leaves.since(run.trace().at(flight.sent)).0 > TENTH;
     match flight.loss.or(flight.delay.map(|(trouble, _)| trouble)) {
-        Some(Trouble::BusyReceiver) if is_queued => Some(Trouble::Queue),
+        Some(FailureCause::BusyReceiver) if is_queued => Some(FailureCause::Queue),
         other => other,
     }
 }
@@ -57,41 +57,41 @@ pub(super) fn trouble(run: &Run, flight: &Flight) -> String {
     let takes = seconds(flight.comes.since(flight.leaves).0);
     match cause(run, flight) {
         None => String::new(),
-        Some(Trouble::Leak) => say!("debris.is-lost", what, to),
-        Some(Trouble::Latency | Trouble::Size) => say!("debris.is-slow", what, takes),
-        Some(Trouble::Queue) => say!("debris.is-queued", what),
-        Some(Trouble::StaleAddress) => say!("debris.is-misaddressed", what, to),
-        Some(Trouble::Firewall) => say!("debris.is-filtered", what),
-        Some(Trouble::BusySender) => say!("debris.leaves-late", what, from),
-        Some(Trouble::BusyReceiver) => say!("debris.is-waiting", what, node = to),
-        Some(Trouble::OldRadio) => say!("debris.is-on-old-radio", what, takes),
-        Some(Trouble::Partition) => say!("debris.is-parted", what, to),
+        Some(FailureCause::Leak) => say!("debris.is-lost", what, to),
+        Some(FailureCause::Latency | FailureCause::Size) => say!("debris.is-slow", what, takes),
+        Some(FailureCause::Queue) => say!("debris.is-queued", what),
+        Some(FailureCause::StaleAddress) => say!("debris.is-misaddressed", what, to),
+        Some(FailureCause::Firewall) => say!("debris.is-filtered", what),
+        Some(FailureCause::BusySender) => say!("debris.leaves-late", what, from),
+        Some(FailureCause::BusyReceiver) => say!("debris.is-waiting", what, node = to),
+        Some(FailureCause::OldRadio) => say!("debris.is-on-old-radio", what, takes),
+        Some(FailureCause::Partition) => say!("debris.is-parted", what, to),
     }
 }
 
 /// Explains why a message fails to warn the satellite Draco in time.
-pub(super) fn miss(run: &Run, flight: &Flight, miss: Miss) -> String {
+pub(super) fn miss(run: &Run, flight: &Flight, miss: MissReason) -> String {
     let (from, to, why) = (node(run, flight.sent), run.trace().shown_name(flight.to), trouble(run, flight));
     let what = if why.is_empty() { subject(run, flight) } else { say!("debris.it").to_owned() };
     match (miss, flight.received.map(|it| time(run, it))) {
-        (Miss::Uninformed, _) => say!("debris.miss-uninformed", from),
-        (Miss::Backwards, _) => say!("debris.miss-backwards", to),
-        (Miss::Lost, _) => why,
-        (Miss::Known, _) => say!("debris.miss-known", to),
-        (Miss::AfterReport, Some(at)) => joined(&[&why, &say!("debris.miss-after-report", what, to, at)]),
-        (Miss::AfterImpact, Some(at)) => joined(&[&why, &say!("debris.miss-after-impact", what, to, at)]),
+        (MissReason::Uninformed, _) => say!("debris.miss-uninformed", from),
+        (MissReason::Backwards, _) => say!("debris.miss-backwards", to),
+        (MissReason::Lost, _) => why,
+        (MissReason::Known, _) => say!("debris.miss-known", to),
+        (MissReason::AfterReport, Some(at)) => joined(&[&why, &say!("debris.miss-after-report", what, to, at)]),
+        (MissReason::AfterImpact, Some(at)) => joined(&[&why, &say!("debris.miss-after-impact", what, to, at)]),
         (_, None) => joined(&[&why, &say!("debris.miss-never", to)]),
     }
 }
 
 /// Describes whether the satellite Draco dodges the debris, and why.
-pub(super) fn verdict(Study { run, is_rescued, .. }: &Study) -> String {
+pub(super) fn verdict(AnalysedRun { run, is_rescued, .. }: &AnalysedRun) -> String {
     let Some(heard) = run.hears(DRACO).filter(|_| run.is_saved()) else {
         let why = run.failure().map(|(flight, why)| miss(run, flight, why));
         return joined(&[say!("debris.hit"), &why.unwrap_or_default()]);
     };
     let own = || run.flights.iter().filter(|flight| flight.added.is_some());
-    let lost = own().find(|flight| flight.loss == Some(Trouble::Leak));
+    let lost = own().find(|flight| flight.loss == Some(FailureCause::Leak));
     let [sighting, meeting] = [run.sighting, run.meeting].map(|it| &run.events[it.index()]);
     match (own().filter(|flight| run.carries(flight)).count(), lost) {
         (0, Some(lost)) if *is_rescued => say!("debris.saved-by-luck", from = node(run, lost.sent)),

@@ -10,7 +10,7 @@ use crate::{Model, Phase};
 /// The saved state of previously visited steps, and how the current step was reached.
 #[derive(Default)]
 pub(crate) struct Visits {
-    left: Vec<Left>,
+    left: Vec<SavedStep>,
     /// Whether the current step was restored from an earlier visit.
     pub(super) is_resumed: bool,
     /// The run's position when the current step was answered.
@@ -18,7 +18,7 @@ pub(crate) struct Visits {
 }
 
 /// The saved state of a step in which the learner answered or changed the run.
-struct Left {
+struct SavedStep {
     lesson: &'static str,
     step: usize,
     chosen: Option<usize>,
@@ -36,7 +36,7 @@ impl Visits {
         self.left.retain(|left| left.lesson != lesson);
     }
 
-    fn take(&mut self, lesson: &str, step: usize) -> Option<Left> {
+    fn take(&mut self, lesson: &str, step: usize) -> Option<SavedStep> {
         let place = self.left.iter().position(|left| left.lesson == lesson && left.step == step)?;
         Some(self.left.swap_remove(place))
     }
@@ -93,7 +93,7 @@ impl Model {
 
     /// Returns the current step's state if it needs saving. Code for a fix or challenge is saved by the
     /// editor instead.
-    fn left_step(&self) -> Option<Left> {
+    fn left_step(&self) -> Option<SavedStep> {
         let (guide, moment) = (self.guide(), self.present_moment());
         let has_button = moment.is_some_and(|moment| moment.button.is_some());
         let is_committed = guide.phase != Phase::Asked && (guide.chosen.is_some() || has_button);
@@ -115,7 +115,7 @@ impl Model {
         let (lesson, step, chosen, corrected) = (self.lesson_id(), guide.step, guide.chosen, guide.corrected);
         let is_over = self.session.is_over() && self.lesson.interrupted().is_none();
         let is_credited = guide.is_credited;
-        is_kept.then_some(Left {
+        is_kept.then_some(SavedStep {
             lesson,
             step,
             chosen,
@@ -129,7 +129,7 @@ impl Model {
     }
 
     /// Enters a saved step and repeats the learner's actions without animation.
-    fn restore_step(&mut self, left: Left) {
+    fn restore_step(&mut self, left: SavedStep) {
         let was_calm = self.lesson.is_calm();
         self.lesson.set_calm(true);
         self.enter(left.step);

@@ -19,7 +19,7 @@ use lightcone_words::say;
 
 use self::timeline::{flights, stand_at_instant};
 use super::{Entry, Kind, goal};
-use crate::drive::Why;
+use crate::drive::SeekReason;
 use crate::lesson::Stop;
 use crate::picture::world::has_landed;
 use crate::subject::Subject;
@@ -100,7 +100,7 @@ impl Kind for ByHand {
         let is_new = entry.played.is_none();
         if let Some((run, at)) = entry.played {
             model.stage(&run);
-            model.go(at, Why::Turn);
+            model.go(at, SeekReason::Turn);
         } else {
             stand_where_asked(model);
         }

@@ -65,7 +65,7 @@ pub fn hides_run(model: &Model) -> bool {
 
 /// The instance of a step's problem that one learner receives.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Posed {
+pub struct ProblemInstance {
     /// The problem.
     pub problem: practice::Problem,
     /// The learner's recorded answer, if any.
@@ -75,7 +75,7 @@ pub struct Posed {
     learner: Learner,
 }
 
-impl Posed {
+impl ProblemInstance {
     /// Returns a key that identifies this problem by lesson, step and learner.
     pub fn name(&self, model: &Model) -> String {
         [model.lesson_id(), model.guide().step_id(), &self.learner.tag()].join("/")
@@ -84,23 +84,23 @@ impl Posed {
 
 /// Like [`posed`], but for a personalised problem. Once solved, the problem stays tied to the spelling of the
 /// name under which it was solved.
-pub fn dealt(model: &Model, identity: &Identity) -> Option<Result<Posed, String>> {
+pub fn dealt(model: &Model, identity: &Identity) -> Option<Result<ProblemInstance, String>> {
     let evidence = model.present_evidence();
     let learners = Learner::counted(identity, evidence);
     let solver = problems::owner(evidence, &learners).and_then(|_| problems::dealt_to(evidence));
     let dealt_to = Some(solver.unwrap_or_else(|| identity.clone()));
-    Some(posed(model, &learners)?.map(|posed| Posed { dealt_to, ..posed }))
+    Some(posed(model, &learners)?.map(|posed| ProblemInstance { dealt_to, ..posed }))
 }
 
 /// Generates the current step's problem for a learner. `learners` is [`Learner::all`] of their name and
 /// number. The error explains why the step's figure yields no problem.
-pub fn posed(model: &Model, learners: &[Learner]) -> Option<Result<Posed, String>> {
+pub fn posed(model: &Model, learners: &[Learner]) -> Option<Result<ProblemInstance, String>> {
     let evidence =
         Some(model.present_evidence()).filter(|own| !problems::is_foreign(own, learners)).unwrap_or("");
     let learner = problems::owner(evidence, learners).or(learners.first().copied()).unwrap_or_default();
     Some(match problems::pose(spec(model)?, (model.lesson_id(), model.guide().step_id()), learner) {
         Ok(problem) => {
-            Ok(Posed { answer: problems::answer(&problem, evidence), problem, dealt_to: None, learner })
+            Ok(ProblemInstance { answer: problems::answer(&problem, evidence), problem, dealt_to: None, learner })
         }
         Err((_, why)) => Err(why),
     })
@@ -108,7 +108,7 @@ pub fn posed(model: &Model, learners: &[Learner]) -> Option<Result<Posed, String
 
 /// Completes the step if `answer` is correct. No evidence is recorded for the generic instance of a
 /// personalised problem, which lectures use.
-pub fn submit(model: &mut Model, posed: &Posed, answer: &Answer) {
+pub fn submit(model: &mut Model, posed: &ProblemInstance, answer: &Answer) {
     let Some(spec) = spec(model).filter(|_| posed.problem.mark(answer).is_ok()) else { return };
     let evidence = problems::evidence_of(spec, posed.learner, posed.dealt_to.as_ref(), answer);
     let is_nobodys = spec.is_personal() && posed.learner == Learner::default();

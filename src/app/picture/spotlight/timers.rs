@@ -11,7 +11,7 @@ use lightcone_engine::sim::{Engine, EventKind};
 const MAX_REPLAYED: usize = 4_000;
 
 /// The most recent setting of a timer.
-struct Setting {
+struct TimerSetting {
     name: String,
     nth: u32,
     due: TrueTime,
@@ -24,7 +24,7 @@ struct Setting {
 pub(crate) struct TimerCache {
     replay: Option<Engine>,
     /// The timers that each node has set, indexed by node.
-    settings: Vec<Vec<Setting>>,
+    settings: Vec<Vec<TimerSetting>>,
     /// For each timer event, the last event of the handler that set the timer.
     setters: BTreeMap<EventId, EventId>,
 }
@@ -65,7 +65,7 @@ impl TimerCache {
         self.settings.resize_with(trace.nodes(), Vec::new);
         for event in trace.events_from(known).filter(|&event| trace.kind(event) == EventKind::Timer) {
             let settings = &mut self.settings[trace.node(event).index()];
-            let is_it = |it: &Setting| {
+            let is_it = |it: &TimerSetting| {
                 Some(it.nth) == trace.label_number(event) && it.name == trace.label_word(event)
             };
             if let Some(by) = settings.iter().rposition(is_it).and_then(|place| settings.remove(place).by) {
@@ -79,7 +79,7 @@ impl TimerCache {
                 match settings.iter_mut().rfind(|it| it.nth == nth && it.name == name) {
                     Some(setting) if setting.due == due => {}
                     Some(setting) => (setting.due, setting.by) = (due, by),
-                    None => settings.push(Setting { name: name.to_owned(), nth, due, by }),
+                    None => settings.push(TimerSetting { name: name.to_owned(), nth, due, by }),
                 }
             }
         }

@@ -1,6 +1,6 @@
 //! The captions of round 3, in which the player's fix is verified.
 
-use lightcone_course::puzzle::{Attack, CureVerdict};
+use lightcone_course::puzzle::{Attack, FixVerdict};
 use lightcone_words::say;
 
 use super::{Defence, Part};
@@ -15,11 +15,11 @@ impl Game {
                 Some(harm) => plain(say!("duel.to-prevent"), harm.what),
                 None => plain(say!("duel.ready"), say!("duel.will-search")),
             },
-            Some(CureVerdict::Holds(proof)) => self.of_victory(defence, proof),
-            Some(CureVerdict::Broken(attack)) => self.of_attack(defence, attack),
-            Some(CureVerdict::Missed(why)) => plain(why, say!("duel.plain-run")),
-            Some(CureVerdict::Undecided(why)) => plain(say!("duel.undecided"), why),
-            Some(CureVerdict::Refused(mistake)) => plain(say!("duel.refused"), &mistake.what),
+            Some(FixVerdict::Holds(proof)) => self.of_victory(defence, proof),
+            Some(FixVerdict::Broken(attack)) => self.of_attack(defence, attack),
+            Some(FixVerdict::Missed(why)) => plain(why, say!("duel.plain-run")),
+            Some(FixVerdict::Undecided(why)) => plain(say!("duel.undecided"), why),
+            Some(FixVerdict::Refused(mistake)) => plain(say!("duel.refused"), &mistake.what),
         }
     }
 

@@ -1,8 +1,8 @@
 //! The side panel of round 3: the checklist, the explanation of the verdict, and the system model for a
 //! written fix.
 
-use lightcone_course::puzzle::{CureVerdict, Referee, has_handler_failed, variation_in_words};
-use lightcone_exercises::Mistake;
+use lightcone_course::puzzle::{FixVerdict, FixVerifier, has_handler_failed, variation_in_words};
+use lightcone_exercises::SourceError;
 use lightcone_words::say;
 
 use super::Part;
@@ -21,10 +21,10 @@ impl Game {
         let Some((spec, defence)) = self.spec.as_ref().zip(self.defence.as_ref()) else { return Vec::new() };
         let items = match defence.referee.as_ref().filter(|_| self.is_verdict_shown()) {
             Some(referee) => referee.checklist(),
-            None => Referee::new(spec, "").checklist(),
+            None => FixVerifier::new(spec, "").checklist(),
         };
         let mut has_failed = self.is_verdict_shown()
-            && matches!(defence.verdict, Some(CureVerdict::Broken(_) | CureVerdict::Missed(_)));
+            && matches!(defence.verdict, Some(FixVerdict::Broken(_) | FixVerdict::Missed(_)));
         let marked = |(item, has_passed): (String, bool)| {
             (item, (has_passed || std::mem::take(&mut has_failed)).then_some(has_passed))
         };
@@ -45,9 +45,9 @@ impl Game {
     /// Returns `None` if the lesson expects the opposite verdict.
     pub fn defence_reason(&self) -> Option<&str> {
         let holds = match self.defence.as_ref()?.verdict.as_ref().filter(|_| self.is_verdict_shown())? {
-            CureVerdict::Holds(_) => true,
-            CureVerdict::Broken(_) | CureVerdict::Missed(_) => false,
-            CureVerdict::Undecided(_) | CureVerdict::Refused(_) => return None,
+            FixVerdict::Holds(_) => true,
+            FixVerdict::Broken(_) | FixVerdict::Missed(_) => false,
+            FixVerdict::Undecided(_) | FixVerdict::Refused(_) => return None,
         };
         self.authored().filter(|cure| cure.is_sound == holds).map(|cure| cure.why.as_str())
     }
@@ -70,17 +70,17 @@ impl Game {
     }
 
     /// Returns an error that points to a line of the player's own fix, if there is one.
-    pub fn mistake(&self) -> Option<Mistake> {
+    pub fn mistake(&self) -> Option<SourceError> {
         let defence = self.defence.as_ref()?;
         let at =
-            |line: u32, what: &str| Mistake { line, column: 1, what: what.to_owned(), help: String::new() };
-        let line = defence.referee.as_ref().and_then(Referee::line);
+            |line: u32, what: &str| SourceError { line, column: 1, what: what.to_owned(), help: String::new() };
+        let line = defence.referee.as_ref().and_then(FixVerifier::line);
         match defence.verdict.as_ref()? {
-            CureVerdict::Refused(mistake) => Some(mistake.clone()),
-            CureVerdict::Broken(_) if has_handler_failed(self.board()) => self.board().harm(),
-            CureVerdict::Undecided(_) => Some(at(line?, say!("duel.outside-model"))),
-            CureVerdict::Missed(_) if let Some(line) = line => Some(at(line, say!("duel.expiry"))),
-            CureVerdict::Broken(_) | CureVerdict::Missed(_)
+            FixVerdict::Refused(mistake) => Some(mistake.clone()),
+            FixVerdict::Broken(_) if has_handler_failed(self.board()) => self.board().harm(),
+            FixVerdict::Undecided(_) => Some(at(line?, say!("duel.outside-model"))),
+            FixVerdict::Missed(_) if let Some(line) = line => Some(at(line, say!("duel.expiry"))),
+            FixVerdict::Broken(_) | FixVerdict::Missed(_)
                 if defence.is_writing && self.is_verdict_shown() =>
             {
                 let spec = self.spec.as_ref()?;
@@ -93,7 +93,7 @@ impl Game {
                     Some(at(number, sentence))
                 })
             }
-            CureVerdict::Holds(_) | CureVerdict::Broken(_) | CureVerdict::Missed(_) => None,
+            FixVerdict::Holds(_) | FixVerdict::Broken(_) | FixVerdict::Missed(_) => None,
         }
     }
 }

@@ -8,13 +8,13 @@ use lightcone_course::scenes::sandbox;
 use lightcone_course::scenes::sandbox::turns::{TurnKind, Turns};
 use lightcone_engine::base::{Duration, EventId, NodeId};
 use lightcone_engine::sim::{Engine, EventKind, MessageState, Position, Setup, Tape};
-use lightcone_exercises::Mistake;
+use lightcone_exercises::SourceError;
 
 use crate::Selection;
 
 pub(super) struct RecordedRun {
     pub(super) turns: Turns,
-    pub(super) failure: Option<Mistake>,
+    pub(super) failure: Option<SourceError>,
     /// The turn that sent the reply that a workload rejected, if any. The workload's verdict itself has no
     /// source lines.
     pub(super) wrong_answer: Option<usize>,

@@ -1,6 +1,6 @@
 //! The view-model of a submission: the status and score below the editor, and the caption above the picture.
 
-use lightcone_course::challenge::{self, Detail, Score};
+use lightcone_course::challenge::{self, RunDetail, Score};
 use lightcone_words::say;
 
 use super::{is_first, pass};
@@ -9,7 +9,7 @@ use crate::screen::Caption;
 
 /// The submission status of the current program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Standing {
+pub enum SubmissionStatus {
     /// The program has neither failed nor passed yet.
     Open,
     /// The program changes the challenge's header, so it cannot be submitted.
@@ -26,7 +26,7 @@ pub enum Standing {
 
 /// One metric of a submission's score.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Figure {
+pub struct ScoreMetric {
     /// The formatted value.
     pub value: String,
     /// A description of what the value measures.
@@ -39,11 +39,11 @@ pub struct Figure {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SubmissionView {
     /// The status of the current program.
-    pub standing: Standing,
+    pub standing: SubmissionStatus,
     /// A short description of the status. Empty while the tests are running.
     pub says: String,
     /// The score's metrics, if the program has passed.
-    pub figures: Vec<Figure>,
+    pub figures: Vec<ScoreMetric>,
     /// A note on what a passing submission tested, or on why the current run is not fully judged. May be
     /// empty.
     pub remark: String,
@@ -65,16 +65,16 @@ pub fn view(model: &Model) -> Option<SubmissionView> {
     let is_edited = refuted.is_some_and(|it| it.run.program() != Some(text));
     let fails = challenge::judge(model.engine()).is_some();
     let (standing, says) = match passed {
-        _ if !kind.accepts(text) => (Standing::Refused, say!("submit.header").to_owned()),
-        _ if model.submitted().is_some() => (Standing::Running, String::new()),
-        _ if fails && is_edited => (Standing::Fails, say!("submit.still-fails", run)),
-        _ if fails || refuted.is_some() && !is_edited => (Standing::Fails, say!("submit.fails", run)),
-        Some(pass) => (Standing::Passed, say!("submit.passed", runs = pass.runs)),
-        None if !model.session.is_over() => (Standing::Open, say!("submit.invite", runs)),
-        None if is_edited => (Standing::Survives, say!("submit.survives", run, runs)),
-        None => (Standing::Open, say!("submit.holds", run, runs)),
+        _ if !kind.accepts(text) => (SubmissionStatus::Refused, say!("submit.header").to_owned()),
+        _ if model.submitted().is_some() => (SubmissionStatus::Running, String::new()),
+        _ if fails && is_edited => (SubmissionStatus::Fails, say!("submit.still-fails", run)),
+        _ if fails || refuted.is_some() && !is_edited => (SubmissionStatus::Fails, say!("submit.fails", run)),
+        Some(pass) => (SubmissionStatus::Passed, say!("submit.passed", runs = pass.runs)),
+        None if !model.session.is_over() => (SubmissionStatus::Open, say!("submit.invite", runs)),
+        None if is_edited => (SubmissionStatus::Survives, say!("submit.survives", run, runs)),
+        None => (SubmissionStatus::Open, say!("submit.holds", run, runs)),
     };
-    let (figures, remark) = match passed.filter(|_| standing == Standing::Passed) {
+    let (figures, remark) = match passed.filter(|_| standing == SubmissionStatus::Passed) {
         Some(pass) => (figures(pass.score, kind.par()), pass.tried.clone()),
         None if challenge::is_judged_in_full(&spec) => Default::default(),
         None => (Vec::new(), say!("submit.by-hand").to_owned()),
@@ -82,7 +82,7 @@ pub fn view(model: &Model) -> Option<SubmissionView> {
     Some(SubmissionView { standing, says, figures, remark, is_other_run })
 }
 
-fn figures(score: Score, par: Option<Score>) -> Vec<Figure> {
+fn figures(score: Score, par: Option<Score>) -> Vec<ScoreMetric> {
     let messages = |score: Score| format!("{}.{}", score.tenths / 10, score.tenths % 10);
     let time = |score: Score| format!("{} ms", score.ms);
     let [per, until, size] = match score.is_per_change {
@@ -91,17 +91,17 @@ fn figures(score: Score, par: Option<Score>) -> Vec<Figure> {
     };
     let bytes = score.bytes.unwrap_or(0);
     vec![
-        Figure {
+        ScoreMetric {
             value: messages(score),
             unit: per,
             par: par.map(|par| (say!("submit.par", par = messages(par)), score.tenths <= par.tenths)),
         },
-        Figure {
+        ScoreMetric {
             value: time(score),
             unit: until,
             par: par.map(|par| (say!("submit.par", par = time(par)), score.ms <= par.ms)),
         },
-        Figure {
+        ScoreMetric {
             value: bytes.to_string(),
             unit: size,
             par: par.and_then(|par| par.bytes).map(|par| (say!("submit.par", par), bytes <= par)),
@@ -120,9 +120,9 @@ pub(crate) fn caption(model: &Model) -> Option<Caption> {
     if !model.session.is_over() {
         return None;
     }
-    let text = match Detail::of(model.engine()) {
-        Detail::Undecided => say!("submit.caption-undecided"),
-        Detail::CutShort => say!("submit.caption-cut-short"),
+    let text = match RunDetail::of(model.engine()) {
+        RunDetail::Undecided => say!("submit.caption-undecided"),
+        RunDetail::CutShort => say!("submit.caption-cut-short"),
         _ if model.refuted().is_some() => say!("submit.caption-survives"),
         _ if is_first(&model.spec()) => say!("submit.caption-first"),
         _ => match crate::survived::faults(model.trace()) {

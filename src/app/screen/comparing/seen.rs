@@ -22,7 +22,7 @@ const MAX_ROWS: usize = 200;
 
 /// The way in which an event differs from its counterpart in the other run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Unlike {
+pub(super) enum EventDifference {
     /// The event has no counterpart in the other run.
     Only,
     /// The counterpart event has a different causal past.
@@ -34,7 +34,7 @@ pub(super) enum Unlike {
 }
 
 /// A comparison of two runs, limited to what the current observer can see.
-pub(super) struct Seen<'a> {
+pub(super) struct ObservedComparison<'a> {
     model: &'a Model,
     pub(super) here: (&'a Trace, Eyes),
     pub(super) there: (&'a Trace, Eyes),
@@ -42,11 +42,11 @@ pub(super) struct Seen<'a> {
     /// The name of the other run.
     pub(super) name: &'a str,
     /// The comparison of one node's local histories, if the view shows only what that node saw.
-    own: Option<Own>,
+    own: Option<NodeHistories>,
 }
 
 /// A comparison of one node's local histories in two runs.
-struct Own {
+struct NodeHistories {
     nodes: [NodeId; 2],
     /// The number of initial events that the node observed identically in both runs.
     told: usize,
@@ -56,14 +56,14 @@ struct Own {
     is_all: bool,
 }
 
-impl<'a> Seen<'a> {
+impl<'a> ObservedComparison<'a> {
     /// Compares the current run with the compared run at the given index.
     pub(super) fn of(model: &'a Model, place: usize) -> Option<Self> {
         let (other, comparison) = (model.others().get(place)?, model.comparison(place)?);
         let there = model.other_view(place).map_or(ViewAs::Outside, |view| view.view_as);
         let own = match (model.view.view_as, there) {
             (ViewAs::Node(here, Sight::Saw), ViewAs::Node(there, _)) => {
-                Some(Own::of([(model.trace(), here), (other.trace(), there)]))
+                Some(NodeHistories::of([(model.trace(), here), (other.trace(), there)]))
             }
             _ => None,
         };
@@ -100,15 +100,15 @@ impl<'a> Seen<'a> {
     }
 
     /// Returns how `event` differs from the other run, or `None` if it does not.
-    pub(super) fn unlike(&self, side: Side, event: EventId) -> Option<Unlike> {
+    pub(super) fn unlike(&self, side: Side, event: EventId) -> Option<EventDifference> {
         let standing = match side {
             Side::Here => self.comparison.left(event),
             Side::There => self.comparison.right(event),
         };
         let Some(own) = &self.own else {
             return match standing {
-                Standing::Unique => Some(Unlike::Only),
-                Standing::Alike(other) => Some(Unlike::Past(other)),
+                Standing::Unique => Some(EventDifference::Only),
+                Standing::Alike(other) => Some(EventDifference::Past(other)),
                 Standing::Same(_) => None,
             };
         };
@@ -117,12 +117,12 @@ impl<'a> Seen<'a> {
         if is_told || trace.node(event) != own.nodes[place] || !trace.kind(event).is_noticed() {
             return None;
         }
-        let (Standing::Same(other) | Standing::Alike(other)) = standing else { return Some(Unlike::Only) };
+        let (Standing::Same(other) | Standing::Alike(other)) = standing else { return Some(EventDifference::Only) };
         let [one, another] = [(trace, event), (self.side(side.other()).0, other)];
         if words(one) != words(another) {
-            Some(Unlike::Words(other))
+            Some(EventDifference::Words(other))
         } else if readings(one) != readings(another) {
-            Some(Unlike::Reading(other))
+            Some(EventDifference::Reading(other))
         } else {
             None
         }
@@ -133,28 +133,28 @@ impl<'a> Seen<'a> {
     pub(super) fn differs(&self, side: Side, event: EventId, are_two: bool) -> Option<Differs> {
         let unlike = self.unlike(side, event)?;
         let label = match (unlike, side) {
-            (Unlike::Only, Side::There) if !are_two => Some(say!("seen.not-in-this-run")),
-            (Unlike::Only, _) => Some(say!("seen.only-here")),
+            (EventDifference::Only, Side::There) if !are_two => Some(say!("seen.not-in-this-run")),
+            (EventDifference::Only, _) => Some(say!("seen.only-here")),
             _ => None,
         };
         Some(Differs { label, says: self.how(side, event, unlike) })
     }
 
-    fn how(&self, side: Side, event: EventId, unlike: Unlike) -> String {
+    fn how(&self, side: Side, event: EventId, unlike: EventDifference) -> String {
         let (elsewhere, trace) = match side {
             Side::Here => (say!("seen.in", name = self.name), self.there.0),
             Side::There => (say!("seen.in-this-run").to_owned(), self.here.0),
         };
         match (unlike, side) {
-            (Unlike::Only, Side::Here) => say!("seen.only-in-this-run").to_owned(),
-            (Unlike::Only, Side::There) => say!("seen.only-in", name = self.name),
-            (Unlike::Past(other), _) => {
+            (EventDifference::Only, Side::Here) => say!("seen.only-in-this-run").to_owned(),
+            (EventDifference::Only, Side::There) => say!("seen.only-in", name = self.name),
+            (EventDifference::Past(other), _) => {
                 say!("seen.it-is-with-another", elsewhere, other = event_name(trace, other))
             }
-            (Unlike::Words(other), _) => {
+            (EventDifference::Words(other), _) => {
                 say!("seen.it-is-with-other", elsewhere, other = event_name(trace, other))
             }
-            (Unlike::Reading(other), _) => {
+            (EventDifference::Reading(other), _) => {
                 let own = self.side(side).0.wall(event).0;
                 let read = |wall: i64| reading(self.model, wall);
                 say!("seen.at-by-its-clock", own = read(own), elsewhere, other = read(trace.wall(other).0))
@@ -163,7 +163,7 @@ impl<'a> Seen<'a> {
     }
 
     /// Returns the visible events of one run that differ from the other, each with its kind of difference.
-    fn differences(&self, side: Side) -> impl Iterator<Item = (EventId, Unlike)> + '_ {
+    fn differences(&self, side: Side) -> impl Iterator<Item = (EventId, EventDifference)> + '_ {
         let (trace, eyes) = self.side(side);
         // Events before the divergence are identical, and a node sees only its own events.
         let (own, from) = match &self.own {
@@ -192,14 +192,14 @@ impl<'a> Seen<'a> {
     /// Returns the earliest differences in time order, and the total count of each kind.
     pub(super) fn rows(&self) -> (Vec<DifferenceRow>, [usize; 3]) {
         let mut counts = [0; 3];
-        let mut found: Vec<(TrueTime, Side, EventId, Unlike)> = Vec::new();
+        let mut found: Vec<(TrueTime, Side, EventId, EventDifference)> = Vec::new();
         let are_counted = self.own.is_none() && self.here.1.are_outside();
         for side in [Side::Here, Side::There] {
             let trace = self.side(side).0;
             let mut listed = 0;
             for (event, unlike) in self.differences(side) {
                 match unlike {
-                    Unlike::Only => counts[usize::from(side == Side::There)] += 1,
+                    EventDifference::Only => counts[usize::from(side == Side::There)] += 1,
                     // An event that occurs in both runs is one difference, listed with the current run.
                     _ if side == Side::There => continue,
                     _ => counts[2] += 1,
@@ -216,7 +216,7 @@ impl<'a> Seen<'a> {
             counts = self.comparison.counts();
         }
         found.order_by_key(|(at, side, event, _)| (*at, *side, *event));
-        let row = |(_, side, event, unlike): (TrueTime, Side, EventId, Unlike)| {
+        let row = |(_, side, event, unlike): (TrueTime, Side, EventId, EventDifference)| {
             let trace = self.side(side).0;
             let what = format!("{} {}", event_name(trace, event), what_happened(trace, event));
             DifferenceRow { side, event, what, how: self.how(side, event, unlike) }
@@ -233,7 +233,7 @@ fn events_of(trace: &Trace, node: NodeId) -> Vec<EventId> {
     events
 }
 
-impl Own {
+impl NodeHistories {
     /// Compares a node's histories in two runs, event by event.
     fn of(runs: [(&Trace, NodeId); 2]) -> Self {
         let noticed = |(trace, node): (&Trace, NodeId)| -> Vec<EventId> {

@@ -21,9 +21,9 @@ use self::ending::Endings;
 pub(crate) use self::ending::{Ending, MAX_WAITING, MIN_FOLLOWED};
 pub(crate) use self::overflow::Overflow;
 use self::overflow::Timeouts;
-pub(crate) use self::series::Series;
+pub(crate) use self::series::TimeoutSeries;
 use super::{Input, Orders, Powers, Tables, digest};
-use crate::board::{Board, Budget, Close, Key, Verb};
+use crate::board::{Board, Budget, FailureEnding, MoveKey, MoveKind};
 use crate::scenes::sandbox::isolated::{self, Check};
 use crate::scenes::sandbox::{self, Source};
 
@@ -98,7 +98,7 @@ pub(crate) enum Timing {
 
 /// A move's kind and target. The target is an index into [`Position::timers`] for a timer, and into
 /// [`Position::places`] for a node or message.
-pub(crate) type Choice = (Verb, usize);
+pub(crate) type Choice = (MoveKind, usize);
 
 impl Position {
     /// Returns this position without due times, which makes it faster to search.
@@ -188,26 +188,26 @@ impl Games {
     }
 
     /// Returns how a board must end the run to reproduce the failure at `position`.
-    pub(crate) fn close(&self, position: &Position) -> Close {
+    pub(crate) fn close(&self, position: &Position) -> FailureEnding {
         let halts = self.at_end == AtEnd::Ends || position.has_halted || self.fails(position, Check::Always);
-        if halts { Close::Halt } else { Close::Check }
+        if halts { FailureEnding::Halt } else { FailureEnding::Check }
     }
 
     /// Returns the key that identifies a move by its effect. It matches the one from [`Board::key`].
-    pub(crate) fn key(&self, position: &Position, (verb, place): Choice) -> Key {
+    pub(crate) fn key(&self, position: &Position, (verb, place): Choice) -> MoveKey {
         let tables = self.orders.tables.borrow();
         let of_node =
-            |node: usize, timer| Key { verb, node: Some(NodeId(node as u16)), message: None, timer };
+            |node: usize, timer| MoveKey { verb, node: Some(NodeId(node as u16)), message: None, timer };
         match verb {
-            Verb::Ring => {
+            MoveKind::Ring => {
                 let Timer { node, name, .. } = position.timers[place];
                 of_node(node, Some(String::from(&*tables.timer_names[name as usize].name)))
             }
-            Verb::Restart | Verb::Script => of_node(place, None),
-            Verb::Deliver | Verb::Lose | Verb::Copy => {
+            MoveKind::Restart | MoveKind::Script => of_node(place, None),
+            MoveKind::Deliver | MoveKind::Lose | MoveKind::Copy => {
                 let sent = &tables.messages[position.places[place] as usize];
                 let message = Some((sent.from, sent.payload.clone(), self.equal_before(position, place)));
-                Key { message, ..of_node(sent.to.index(), None) }
+                MoveKey { message, ..of_node(sent.to.index(), None) }
             }
         }
     }
@@ -245,51 +245,51 @@ impl Games {
             |place: &usize| !self.source.is_fifo || *place == nodes || link(place - 1) != link(*place);
         let messages = || (nodes..places.len()).filter(is_own);
         let on_links = || messages().filter(|place| link(*place).0 != link(*place).1);
-        let mut add = |verb: Verb, places: &mut dyn Iterator<Item = usize>| {
+        let mut add = |verb: MoveKind, places: &mut dyn Iterator<Item = usize>| {
             if left.allows(verb) && !position.has_overflowed {
                 choices.extend(places.map(|place| (verb, place)));
             }
         };
-        add(Verb::Deliver, &mut messages().filter(is_first));
-        add(Verb::Ring, &mut (0..timers.len()).filter(|place| position.may_ring(*place, timing)));
-        add(Verb::Lose, &mut on_links());
-        add(Verb::Copy, &mut on_links());
-        add(Verb::Restart, &mut (0..nodes).filter(|node| left.may_restart(NodeId(*node as u16))));
+        add(MoveKind::Deliver, &mut messages().filter(is_first));
+        add(MoveKind::Ring, &mut (0..timers.len()).filter(|place| position.may_ring(*place, timing)));
+        add(MoveKind::Lose, &mut on_links());
+        add(MoveKind::Copy, &mut on_links());
+        add(MoveKind::Restart, &mut (0..nodes).filter(|node| left.may_restart(NodeId(*node as u16))));
     }
 
     /// Returns the position after a legal move.
     pub(crate) fn next(&self, position: &Position, (verb, place): Choice) -> Position {
         let mut next = position.clone();
         (next.left, next.moves) = (position.left.after(verb), position.moves + 1);
-        if let Some(agenda) = next.agenda.as_mut().filter(|_| verb != Verb::Restart) {
+        if let Some(agenda) = next.agenda.as_mut().filter(|_| verb != MoveKind::Restart) {
             let item = match verb {
-                Verb::Ring => (Item::of(position.timers[place]), 0),
+                MoveKind::Ring => (Item::of(position.timers[place]), 0),
                 _ => (Item::Message(position.places[place]), self.equal_before(position, place)),
             };
             agenda.play(verb, item, self.source.is_fifo);
         }
         match verb {
-            Verb::Deliver => {
+            MoveKind::Deliver => {
                 let message = next.places.remove(place);
                 let (_, to) = link(message, &self.orders.tables.borrow());
                 self.give(to.index(), Input::Message(message), &mut next);
             }
-            Verb::Ring => {
+            MoveKind::Ring => {
                 let Timer { node, name, length } = next.timers[place];
                 next.timeouts = next.timeouts.and(length);
                 let own = timer_place(next.places[node], name, &self.orders.tables.borrow());
                 self.give(node, Input::Timer(own.expect("the node has this timer") as u16), &mut next);
             }
-            Verb::Lose => drop(next.places.remove(place)),
-            Verb::Copy => next.places.insert(place, next.places[place]),
-            Verb::Restart if self.fails(&next, Check::Crashed(NodeId(place as u16))) => {
+            MoveKind::Lose => drop(next.places.remove(place)),
+            MoveKind::Copy => next.places.insert(place, next.places[place]),
+            MoveKind::Restart if self.fails(&next, Check::Crashed(NodeId(place as u16))) => {
                 next.has_halted = true;
             }
-            Verb::Restart => {
+            MoveKind::Restart => {
                 self.give(place, Input::Crash, &mut next);
                 self.give(place, Input::Restart, &mut next);
             }
-            Verb::Script => {}
+            MoveKind::Script => {}
         }
         self.marked(next)
     }
@@ -306,9 +306,9 @@ impl Games {
         Some(match item {
             Item::Message(message) => {
                 let place = position.places[self.nodes()..].iter().position(|it| *it == message)?;
-                (Verb::Deliver, self.nodes() + place)
+                (MoveKind::Deliver, self.nodes() + place)
             }
-            Item::Timer(..) => (Verb::Ring, position.timers.iter().position(|it| Item::of(*it) == item)?),
+            Item::Timer(..) => (MoveKind::Ring, position.timers.iter().position(|it| Item::of(*it) == item)?),
         })
     }
 

@@ -14,7 +14,7 @@ use crate::scenes::RunSpec;
 use crate::scenes::extras::conversations::ConversationPlan;
 
 /// A search in progress that explores only exchanges between two nodes at a time.
-pub(super) struct ByConversations {
+pub(super) struct ConversationSearch {
     plan: &'static ConversationPlan,
     run: RunSpec,
     /// The index of the current stage in the search plan.
@@ -26,7 +26,7 @@ pub(super) struct ByConversations {
 
 type IsBad = Box<dyn Fn(&State) -> bool>;
 
-impl ByConversations {
+impl ConversationSearch {
     pub(super) fn new(plan: &'static ConversationPlan, learners: &RunSpec) -> Result<Self, BadSetting> {
         Ok(Self::at_stage(plan, (plan.run)(learners)?, 0, 0))
     }
@@ -55,7 +55,7 @@ impl ByConversations {
     }
 }
 
-impl Searcher for ByConversations {
+impl Searcher for ConversationSearch {
     fn states(&self) -> usize {
         self.earlier_states + self.search.states()
     }

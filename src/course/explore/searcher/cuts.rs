@@ -5,7 +5,7 @@
 //! row.
 
 use lightcone_engine::base::Sort;
-use lightcone_engine::sim::{Act, Action, Disruption, Engine, Planned, Span, SpanKind, Tape};
+use lightcone_engine::sim::{Act, Action, PlannedFaultKind, Engine, PlannedFault, Span, SpanKind, Tape};
 
 use crate::scenes::RunSpec;
 
@@ -47,7 +47,7 @@ pub(super) fn merged(
 /// Repeatedly merges two partitions into one, for as long as `fails` still holds.
 fn fewest(mut actions: Vec<Action>, fails: &mut dyn FnMut(&[Action]) -> bool) -> Vec<Action> {
     // Do not retry a rejected merge: the two partitions would be the same, and only the other faults differ.
-    let mut refused: Vec<(Planned, Planned)> = Vec::new();
+    let mut refused: Vec<(PlannedFault, PlannedFault)> = Vec::new();
     while let Some(fewer) = pairs(&actions).into_iter().find_map(|[(kept, longer), (dropped, gone)]| {
         let pair = (longer.clone(), gone.clone());
         if refused.contains(&pair) {
@@ -56,7 +56,7 @@ fn fewest(mut actions: Vec<Action>, fails: &mut dyn FnMut(&[Action]) -> bool) ->
         refused.push(pair);
         let (from, until) = (longer.from.min(gone.from), longer.until.max(gone.until));
         let mut fewer = actions.clone();
-        fewer[kept].act = Act::Plan(Planned { from, until, fault: longer.fault.clone() });
+        fewer[kept].act = Act::Plan(PlannedFault { from, until, fault: longer.fault.clone() });
         fewer.remove(dropped);
         fails(&fewer).then_some(fewer)
     }) {
@@ -68,7 +68,7 @@ fn fewest(mut actions: Vec<Action>, fails: &mut dyn FnMut(&[Action]) -> bool) ->
 /// Replaces an ambush, which picks its victim at run time, with a fixed isolation of the node that it hit in
 /// `ended`. Changing other faults then cannot redirect it.
 fn pinned(action: &Action, ended: &Engine) -> Action {
-    let Act::Plan(Planned { from, until, fault: Disruption::Ambush { .. } }) = action.act else {
+    let Act::Plan(PlannedFault { from, until, fault: PlannedFaultKind::Ambush { .. } }) = action.act else {
         return action.clone();
     };
     let is_own = |span: &Span| {
@@ -77,18 +77,18 @@ fn pinned(action: &Action, ended: &Engine) -> Action {
             && span.to.is_none_or(|to| to == until)
     };
     let Some(span) = ended.trace().spans().find(is_own) else { return action.clone() };
-    let fault = Disruption::Isolate { node: span.nodes[0], one_way: false };
-    Action { after_turn: action.after_turn, act: Act::Plan(Planned { from: span.from, until, fault }) }
+    let fault = PlannedFaultKind::Isolate { node: span.nodes[0], one_way: false };
+    Action { after_turn: action.after_turn, act: Act::Plan(PlannedFault { from: span.from, until, fault }) }
 }
 
 /// Returns the planned partitions with their indices in `actions`, sorted by start time.
-fn cuts(actions: &[Action]) -> Vec<(usize, &Planned)> {
+fn cuts(actions: &[Action]) -> Vec<(usize, &PlannedFault)> {
     let mut all = Vec::new();
     for (place, action) in actions.iter().enumerate() {
         if let Act::Plan(cut) = &action.act
             && matches!(
                 cut.fault,
-                Disruption::Isolate { .. } | Disruption::Cut { .. } | Disruption::Ambush { .. }
+                PlannedFaultKind::Isolate { .. } | PlannedFaultKind::Cut { .. } | PlannedFaultKind::Ambush { .. }
             )
         {
             all.push((place, cut));
@@ -100,7 +100,7 @@ fn cuts(actions: &[Action]) -> Vec<(usize, &Planned)> {
 
 /// Returns the candidate merges, in each of which the first partition would be extended to cover the second.
 /// Consecutive partitions of identical shape come first, then all other neighbours.
-fn pairs(actions: &[Action]) -> Vec<[(usize, &Planned); 2]> {
+fn pairs(actions: &[Action]) -> Vec<[(usize, &PlannedFault); 2]> {
     let cuts = cuts(actions);
     let alike = cuts.iter().enumerate().filter_map(|(nth, one)| {
         Some([*one, *cuts[nth + 1..].iter().find(|other| other.1.fault == one.1.fault)?])

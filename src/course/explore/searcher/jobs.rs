@@ -6,11 +6,11 @@
 use std::ops::Range;
 
 use lightcone_engine::base::Duration;
-use lightcone_engine::sim::{Act, Action, Disruption, Engine, Planned, Tape};
+use lightcone_engine::sim::{Act, Action, PlannedFaultKind, Engine, PlannedFault, Tape};
 
 use super::cuts;
 use crate::explore::shrink::{Shrunk, shrink_within};
-use crate::scenes::sandbox::workload::referee::{Detail, is_judged_in_full};
+use crate::scenes::sandbox::workload::referee::{RunDetail, is_judged_in_full};
 use crate::scenes::{Claim, RunSpec};
 
 /// The budget in (events, interpreter steps) for the quick shrinking used to compare failing runs. The run
@@ -35,16 +35,16 @@ pub enum Job {
 
 /// The result of a [`Job`].
 #[derive(Clone, Debug)]
-pub enum Done {
+pub enum JobResult {
     /// The results of consecutive attempts, starting at the given attempt number.
-    Tried(u64, Vec<Tried>),
+    Tried(u64, Vec<AttemptResult>),
     /// An attempt's number and its shrunk run, which is `None` if the attempt does not fail.
-    Shrunk(u64, Option<Small>),
+    Shrunk(u64, Option<ShrunkRun>),
 }
 
 /// The cost and outcome of one run under random faults.
 #[derive(Clone, Copy, Debug)]
-pub struct Tried {
+pub struct AttemptResult {
     /// The number of engine turns that the run took.
     pub turns: u64,
     /// The number of interpreter steps that the run took.
@@ -52,12 +52,12 @@ pub struct Tried {
     /// Whether a failed check halted the run.
     pub fails: bool,
     /// Further classification of the outcome, for runs with a client workload.
-    pub detail: Detail,
+    pub detail: RunDetail,
 }
 
 /// A failing run after shrinking.
 #[derive(Clone, Debug)]
-pub struct Small {
+pub struct ShrunkRun {
     /// The shrunk run.
     pub run: Box<RunSpec>,
     /// The claim that the run violates.
@@ -71,31 +71,31 @@ pub struct Small {
 }
 
 /// Executes a job. `attempt` maps an attempt number to its run.
-pub(crate) fn work(job: Job, attempt: &dyn Fn(u64) -> RunSpec) -> Done {
+pub(crate) fn work(job: Job, attempt: &dyn Fn(u64) -> RunSpec) -> JobResult {
     match job {
         Job::Try(attempts) => {
             let tried = |nth| {
                 let ended = finish(&attempt(nth));
-                Tried {
+                AttemptResult {
                     turns: ended.turns(),
                     steps: ended.monitored(),
                     fails: ended.halt().is_some(),
-                    detail: Detail::of(&ended),
+                    detail: RunDetail::of(&ended),
                 }
             };
-            Done::Tried(attempts.start, attempts.map(tried).collect())
+            JobResult::Tried(attempts.start, attempts.map(tried).collect())
         }
-        Job::Shrink(nth) => Done::Shrunk(nth, shrunk_within(QUICK, &attempt(nth))),
-        Job::Finish(nth, run) => Done::Shrunk(nth, shrunk(&run)),
+        Job::Shrink(nth) => JobResult::Shrunk(nth, shrunk_within(QUICK, &attempt(nth))),
+        Job::Finish(nth, run) => JobResult::Shrunk(nth, shrunk(&run)),
     }
 }
 
 /// Removes the faults that a run's failure does not need. Returns `None` if the run does not fail.
-pub(crate) fn shrunk(run: &RunSpec) -> Option<Small> {
+pub(crate) fn shrunk(run: &RunSpec) -> Option<ShrunkRun> {
     shrunk_within(THOROUGH, run)
 }
 
-pub(super) fn shrunk_within((events, steps): (u64, u64), run: &RunSpec) -> Option<Small> {
+pub(super) fn shrunk_within((events, steps): (u64, u64), run: &RunSpec) -> Option<ShrunkRun> {
     let ended = finish(run);
     let claim = run.scene.claim(ended.halt()?.1.claim)?;
     let steps_an_event = ended.monitored() / (ended.trace().len() as u64).max(1);
@@ -130,7 +130,7 @@ pub(super) fn shrunk_within((events, steps): (u64, u64), run: &RunSpec) -> Optio
         least = smaller;
     }
     let Shrunk { spec, left, position, is_least, .. } = least;
-    Some(Small { run: Box::new(spec), claim, faults: left, turns: position.turn, is_least })
+    Some(ShrunkRun { run: Box::new(spec), claim, faults: left, turns: position.turn, is_least })
 }
 
 /// Executes `run` to its end, and returns the engine.
@@ -144,19 +144,19 @@ pub(super) fn finish(run: &RunSpec) -> Engine {
 /// after its end.
 fn itemised(run: &RunSpec, ended: &Engine) -> RunSpec {
     let trace = ended.trace();
-    let stragglers: Vec<Disruption> = (trace
+    let stragglers: Vec<PlannedFaultKind> = (trace
         .fates()
         .filter(|fate| (fate.fault, fate.effect) == ("script", "held back")))
-    .map(|fate| Disruption::Late { message: trace.message_ref(fate.message, 0), by: Duration(fate.size) })
+    .map(|fate| PlannedFaultKind::Late { message: trace.message_ref(fate.message, 0), by: Duration(fate.size) })
     .collect();
     let mut actions = Vec::new();
     for action in run.tape.actions() {
         match action.act {
-            Act::Plan(Planned { from, .. }) if from > ended.now() => {}
-            Act::Plan(Planned { from, until, fault: Disruption::Stragglers { .. } })
+            Act::Plan(PlannedFault { from, .. }) if from > ended.now() => {}
+            Act::Plan(PlannedFault { from, until, fault: PlannedFaultKind::Stragglers { .. } })
                 if stragglers.len() <= MAX_STRAGGLERS =>
             {
-                let plan = |fault: &Disruption| Act::Plan(Planned { from, until, fault: fault.clone() });
+                let plan = |fault: &PlannedFaultKind| Act::Plan(PlannedFault { from, until, fault: fault.clone() });
                 actions.extend(
                     stragglers.iter().map(|late| Action { after_turn: action.after_turn, act: plan(late) }),
                 );

@@ -10,12 +10,12 @@ use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::Tape;
 use lightcone_words::translated;
 
-use super::jobs::{self, Done, Job};
+use super::jobs::{self, JobResult, Job};
 use super::schedule::{Budget, Schedule};
 use super::submission::Runs;
-use super::threads::Threads;
+use super::threads::ThreadPool;
 use super::{Searched, Searcher, mixture, treason};
-use crate::explore::storm::{self, Hazard, Storm};
+use crate::explore::storm::{self, StormFaultKind, Storm};
 use crate::scenes::RunSpec;
 use crate::scenes::sandbox::{self, CRASH_STOP, PARTITIONS, Source};
 
@@ -55,7 +55,7 @@ pub struct Attempts {
     mixed: Source,
     /// The program's settings with only the faults that `Storm` cannot generate, such as `pauses`.
     others: Source,
-    allowed: Vec<Hazard>,
+    allowed: Vec<StormFaultKind>,
     kinds: Vec<String>,
     /// For a program with a workload, the runs to use instead: those of its submission, followed by further
     /// ones.
@@ -71,13 +71,13 @@ impl Attempts {
         let mut others = Source::clone(&source);
         others.faults.retain(|id| !STORMY.contains(id));
         let (allowed, mut mixed) = (allowed(&run, &source), Source::clone(&source));
-        mixed.faults.retain(|id| *id != "crashes" || !allowed.contains(&Hazard::Crashes));
+        mixed.faults.retain(|id| *id != "crashes" || !allowed.contains(&StormFaultKind::Crashes));
         let submitted = run.workload().map(|_| Runs::new(&run));
         Self { allowed, kinds: source.kinds(), run, source, mixed, others, submitted }
     }
 
     /// Executes one job of the search.
-    pub fn work(&self, job: Job) -> Done {
+    pub fn work(&self, job: Job) -> JobResult {
         match &self.submitted {
             Some(runs) => runs.work(job),
             None => jobs::work(job, &|nth| self.run(nth)),
@@ -116,7 +116,7 @@ impl Attempts {
         let storm = self.storm(draw.below(3) == 0);
         let has_mixture = mixed.faults.iter().any(|id| lightcone_faults::find(id).is_some());
         if nth % 4 == 1 && has_mixture || nth % 4 == 3 && !others.faults.is_empty() {
-            let crashes = Some(Hazard::Crashes).filter(|it| allowed.contains(it) && draw.below(2) == 0);
+            let crashes = Some(StormFaultKind::Crashes).filter(|it| allowed.contains(it) && draw.below(2) == 0);
             return storm.draw(&mixture::attempt(run, mixed, nth), seed, crashes.as_slice());
         }
         let base = mixture::attempt(run, others, nth);
@@ -125,12 +125,12 @@ impl Attempts {
             return storm.draw(&base, seed, &several);
         }
         // The mixture already covers faults on single messages, so give those a low weight.
-        let weight = |hazard: &Hazard| match hazard {
-            Hazard::Loss | Hazard::Copies | Hazard::Delay => 1,
-            Hazard::Ambush | Hazard::Stragglers => 12,
+        let weight = |hazard: &StormFaultKind| match hazard {
+            StormFaultKind::Loss | StormFaultKind::Copies | StormFaultKind::Delay => 1,
+            StormFaultKind::Ambush | StormFaultKind::Stragglers => 12,
             _ => 4,
         };
-        let weighted: Vec<Hazard> =
+        let weighted: Vec<StormFaultKind> =
             allowed.iter().flat_map(|it| std::iter::repeat_n(*it, weight(it))).collect();
         storm.draw(&base, seed, &[storm::pick(&mut draw, &weighted)])
     }
@@ -155,7 +155,7 @@ impl Attempts {
 
 /// Returns the kinds of random fault that the program's header or the run enables, except those ruled out by
 /// the run's parameter values.
-pub(super) fn allowed(run: &RunSpec, source: &Source) -> Vec<Hazard> {
+pub(super) fn allowed(run: &RunSpec, source: &Source) -> Vec<StormFaultKind> {
     let settings = run.settings();
     let may = |id: &str| source.faults.contains(&id) || settings.assume.get(id) == Some(&false);
     let is_off = |dial: &str| settings.dials.get(dial) == Some(&0);
@@ -164,15 +164,15 @@ pub(super) fn allowed(run: &RunSpec, source: &Source) -> Vec<Hazard> {
     // Planned crashes ignore the crash dials, so leave all crashes to the mixture if any such dial is set.
     let crashes = may("crashes") && !settings.dials.keys().any(|dial| dial.starts_with("crashes."));
     let all = [
-        (Hazard::Loss, may("reliable")),
-        (Hazard::Copies, may("reliable")),
-        (Hazard::Delay, delays),
-        (Hazard::SlowKinds, delays),
-        (Hazard::Stragglers, delays),
-        (Hazard::Partitions, cuts),
-        (Hazard::Ambush, cuts),
-        (Hazard::Crashes, crashes),
-        (Hazard::CrashStop, may(CRASH_STOP)),
+        (StormFaultKind::Loss, may("reliable")),
+        (StormFaultKind::Copies, may("reliable")),
+        (StormFaultKind::Delay, delays),
+        (StormFaultKind::SlowKinds, delays),
+        (StormFaultKind::Stragglers, delays),
+        (StormFaultKind::Partitions, cuts),
+        (StormFaultKind::Ambush, cuts),
+        (StormFaultKind::Crashes, crashes),
+        (StormFaultKind::CrashStop, may(CRASH_STOP)),
     ];
     all.into_iter().filter_map(|(hazard, is_allowed)| is_allowed.then_some(hazard)).collect()
 }
@@ -180,7 +180,7 @@ pub(super) fn allowed(run: &RunSpec, source: &Source) -> Vec<Hazard> {
 /// A random-fault search running in the current process.
 pub struct RandomFaults {
     schedule: Schedule,
-    threads: Threads<Job, Done>,
+    threads: ThreadPool<Job, JobResult>,
 }
 
 impl RandomFaults {
@@ -188,7 +188,7 @@ impl RandomFaults {
     /// result does not depend on the thread count.
     pub fn new(run: &RunSpec, turns: u64, threads: Option<usize>) -> Self {
         let attempts = Attempts::new(run);
-        Self { schedule: schedule(run, turns), threads: Threads::new(threads, move |job| attempts.work(job)) }
+        Self { schedule: schedule(run, turns), threads: ThreadPool::new(threads, move |job| attempts.work(job)) }
     }
 }
 

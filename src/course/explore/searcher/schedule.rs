@@ -8,12 +8,12 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, VecDeque};
 
-use lightcone_engine::sim::{Act, Disruption, Planned};
+use lightcone_engine::sim::{Act, PlannedFaultKind, PlannedFault};
 use lightcone_words::translated;
 
 use super::Searched;
-use super::jobs::{Done, Job, Small, Tried};
-use crate::scenes::sandbox::workload::referee::Detail;
+use super::jobs::{JobResult, Job, ShrunkRun, AttemptResult};
+use crate::scenes::sandbox::workload::referee::RunDetail;
 
 /// The cost of starting a run, expressed in engine turns.
 const BEGINNING: u64 = 10;
@@ -64,13 +64,13 @@ pub struct Schedule {
     /// The number of attempts issued as jobs so far.
     handed_out: u64,
     /// Results that arrived out of order and are waiting for those of earlier attempts, by attempt number.
-    early: BTreeMap<u64, Tried>,
+    early: BTreeMap<u64, AttemptResult>,
     /// For each failing attempt counted, the total number of engine turns spent when it ended.
     failures: Vec<u64>,
     /// The shrinking jobs that have not been issued yet.
     shrinks: VecDeque<Job>,
     open_shrinks: usize,
-    best: Option<(u64, Small)>,
+    best: Option<(u64, ShrunkRun)>,
     /// The number of failing runs to shrink before comparing their sizes.
     wanted: usize,
     /// The number of times the search has been extended to look for a smaller counterexample.
@@ -161,10 +161,10 @@ impl Schedule {
     }
 
     /// Records the result of a job.
-    pub fn record(&mut self, done: Done) {
+    pub fn record(&mut self, done: JobResult) {
         match done {
-            Done::Tried(first, tried) => self.early.extend((first..).zip(tried)),
-            Done::Shrunk(attempt, small) => {
+            JobResult::Tried(first, tried) => self.early.extend((first..).zip(tried)),
+            JobResult::Shrunk(attempt, small) => {
                 self.open_shrinks = self.open_shrinks.saturating_sub(1);
                 let all = self.best.take().into_iter().chain(small.map(|small| (attempt, small)));
                 self.best = all.min_by_key(|(attempt, small)| size(*attempt, small));
@@ -196,7 +196,7 @@ impl Schedule {
     /// Returns the search's result, or `None` if it has not finished.
     pub fn result(&self) -> Option<Searched> {
         self.is_settled().then(|| match &self.best {
-            Some((_, Small { run, claim, turns, .. })) => {
+            Some((_, ShrunkRun { run, claim, turns, .. })) => {
                 Searched::Counterexample { run: run.clone(), claim, turns: *turns as usize, drawn: None }
             }
             None if self.budget.attempts == 1 => {
@@ -218,12 +218,12 @@ impl Schedule {
             self.spent.steps += tried.steps;
             self.spent.attempts += 1;
             match tried.detail {
-                Detail::Undecided => self.undecided += 1,
-                Detail::CutShort => self.cut_short += 1,
-                Detail::MissingAnswer if !self.has_failure() => self.missing = Some(self.spent),
-                Detail::MissingAnswer => {}
-                Detail::Plain if !tried.fails || self.missing.is_some() => {}
-                Detail::Plain | Detail::WrongAnswer => {
+                RunDetail::Undecided => self.undecided += 1,
+                RunDetail::CutShort => self.cut_short += 1,
+                RunDetail::MissingAnswer if !self.has_failure() => self.missing = Some(self.spent),
+                RunDetail::MissingAnswer => {}
+                RunDetail::Plain if !tried.fails || self.missing.is_some() => {}
+                RunDetail::Plain | RunDetail::WrongAnswer => {
                     self.failures.push(self.spent.turns);
                     self.shrink(Job::Shrink(self.spent.attempts - 1));
                 }
@@ -273,10 +273,10 @@ impl Schedule {
 
 /// Returns the key for ranking counterexamples, best first. It prefers fewer faults, then fewer long-lasting
 /// faults (which are harder to follow), then fewer turns.
-fn size(attempt: u64, small: &Small) -> impl Ord + use<> {
+fn size(attempt: u64, small: &ShrunkRun) -> impl Ord + use<> {
     let is_lasting = |act: &Act| match act {
-        Act::Plan(Planned { fault, .. }) => {
-            !matches!(fault, Disruption::Late { .. } | Disruption::Crash { .. })
+        Act::Plan(PlannedFault { fault, .. }) => {
+            !matches!(fault, PlannedFaultKind::Late { .. } | PlannedFaultKind::Crash { .. })
         }
         _ => false,
     };

@@ -10,24 +10,24 @@ mod shrink;
 mod stress;
 
 use lightcone_engine::base::{Duration, NodeId, TrueTime};
-use lightcone_engine::sim::{Act, Action, Disruption, Planned, Tape};
+use lightcone_engine::sim::{Act, Action, PlannedFaultKind, PlannedFault, Tape};
 use lightcone_words::{say, translate};
 
 pub use score::Score;
 
 use super::Searched;
-use super::jobs::{self, Done, Job};
+use super::jobs::{self, JobResult, Job};
 use super::random_faults::allowed;
 use super::schedule::{Budget, Schedule};
-use super::threads::Threads;
-use crate::explore::storm::{self, Hazard, Storm};
+use super::threads::ThreadPool;
+use crate::explore::storm::{self, StormFaultKind, Storm};
 use crate::scenes::RunSpec;
 use crate::scenes::sandbox::workload::calls::Call;
 use crate::scenes::sandbox::workload::referee::{self, Breach};
 use crate::scenes::sandbox::workload::timetable::{
-    Kind, MOST_LAG, RUN, SCORE_RUNS, Timetable, with_literal_pins,
+    Kind, MOST_LAG, RUN, SCORE_RUNS, WorkloadPlan, with_literal_pins,
 };
-use crate::scenes::sandbox::workload::{DELAY, Owed, Workload};
+use crate::scenes::sandbox::workload::{DELAY, Liveness, Workload};
 use crate::scenes::sandbox::{self, CRASH_STOP};
 
 /// The result of judging a submitted program.
@@ -72,7 +72,7 @@ pub struct Failure {
 /// Generates the runs of a submission. Each depends only on the program, the seed and the run's number.
 pub(super) struct Runs {
     first: RunSpec,
-    hazards: Vec<Hazard>,
+    hazards: Vec<StormFaultKind>,
     kinds: Vec<String>,
 }
 
@@ -81,18 +81,18 @@ impl Runs {
         let (mut first, source) = (base.anew(), sandbox::source(base.dials()));
         first.seed = base.seed;
         let mut hazards = allowed(&first, &source);
-        hazards.retain(|it| !matches!(it, Hazard::Stragglers | Hazard::CrashStop));
+        hazards.retain(|it| !matches!(it, StormFaultKind::Stragglers | StormFaultKind::CrashStop));
         Self { first, hazards, kinds: source.kinds() }
     }
 
     /// Executes a scheduled job. Attempts are numbered from 0, whereas runs are numbered from 1.
-    pub(super) fn work(&self, job: Job) -> Done {
+    pub(super) fn work(&self, job: Job) -> JobResult {
         match job {
             Job::Try(_) => jobs::work(job, &|attempt| self.run(attempt + 1)),
             Job::Shrink(attempt) => {
-                Done::Shrunk(attempt, shrink::shrunk(shrink::QUICK, &self.run(attempt + 1)))
+                JobResult::Shrunk(attempt, shrink::shrunk(shrink::QUICK, &self.run(attempt + 1)))
             }
-            Job::Finish(attempt, run) => Done::Shrunk(attempt, shrink::shrunk(shrink::THOROUGH, &run)),
+            Job::Finish(attempt, run) => JobResult::Shrunk(attempt, shrink::shrunk(shrink::THOROUGH, &run)),
         }
     }
 
@@ -109,7 +109,7 @@ impl Runs {
             .unwrap_or_else(|_| self.first.clone());
         run.seed = storm::seed_of(self.first.seed, number);
         let stress = self.stress(&mut run, number);
-        let Some(timetable) = Timetable::of(&run).filter(|it| it.kind == Kind::Storm) else { return run };
+        let Some(timetable) = WorkloadPlan::of(&run).filter(|it| it.kind == Kind::Storm) else { return run };
         let storm = Storm {
             nodes: stress::NODES.into(),
             kinds: &self.kinds,
@@ -135,7 +135,7 @@ impl Runs {
                 run.tape.actions().to_vec()
             }
         };
-        if timetable.workload.owed == Owed::All {
+        if timetable.workload.owed == Liveness::All {
             actions.retain_mut(fit_to_one_node);
             actions.dedup();
         }
@@ -151,7 +151,7 @@ impl Runs {
         let (mut faults, mut settings) = (faults.to_vec(), run.settings().clone());
         faults.retain(|fault| fault.hazard().is_none_or(|hazard| self.hazards.contains(&hazard)));
         // On a FIFO link, a very late message would block the replies that liveness requires.
-        let may_lag = self.hazards.contains(&Hazard::Delay) && !sandbox::source(run.dials()).is_fifo;
+        let may_lag = self.hazards.contains(&StormFaultKind::Delay) && !sandbox::source(run.dials()).is_fifo;
         load.write(&mut settings);
         stress::set_rates(&faults, if may_lag { Duration(u64::MAX) } else { MOST_LAG }, &mut settings);
         run.set(settings).expect("the profiles are within the ranges of the dials");
@@ -159,11 +159,11 @@ impl Runs {
     }
 
     /// Returns whether the program's header allows a scripted fault.
-    fn allows(&self, planned: &Planned) -> bool {
+    fn allows(&self, planned: &PlannedFault) -> bool {
         self.hazards.contains(match planned.fault {
-            Disruption::Crash { .. } => &Hazard::Crashes,
-            Disruption::Stragglers { .. } => &Hazard::Delay,
-            _ => &Hazard::Partitions,
+            PlannedFaultKind::Crash { .. } => &StormFaultKind::Crashes,
+            PlannedFaultKind::Stragglers { .. } => &StormFaultKind::Delay,
+            _ => &StormFaultKind::Partitions,
         })
     }
 
@@ -176,13 +176,13 @@ impl Runs {
         let ((runs, _), undecided, cut_short) = (schedule.runs(), schedule.undecided, schedule.cut_short);
         let has_stops = sandbox::source(self.first.dials()).faults.contains(&CRASH_STOP);
         let names = [
-            (Hazard::Loss, say!("workload.tried.loss")),
-            (Hazard::Delay, say!("workload.tried.delay")),
-            (Hazard::Partitions, say!("workload.tried.partitions")),
-            (Hazard::Crashes, say!("workload.tried.crashes")),
+            (StormFaultKind::Loss, say!("workload.tried.loss")),
+            (StormFaultKind::Delay, say!("workload.tried.delay")),
+            (StormFaultKind::Partitions, say!("workload.tried.partitions")),
+            (StormFaultKind::Crashes, say!("workload.tried.crashes")),
         ];
         let is_tried =
-            |hazard: &Hazard| self.hazards.contains(hazard) || *hazard == Hazard::Crashes && has_stops;
+            |hazard: &StormFaultKind| self.hazards.contains(hazard) || *hazard == StormFaultKind::Crashes && has_stops;
         let faults: Vec<&str> = names.iter().filter(|it| is_tried(&it.0)).map(|it| translate(it.1)).collect();
         let tried = match faults.split_last() {
             None => say!("workload.tried.none", runs),
@@ -201,11 +201,11 @@ impl Runs {
 /// Adapts a fault to a single-server workload by redirecting any crash to that server. Returns whether the
 /// fault is applicable there.
 fn fit_to_one_node(action: &mut Action) -> bool {
-    let Act::Plan(Planned { fault, .. }) = &mut action.act else { return true };
-    if let Disruption::Crash { node, sends, .. } = fault {
+    let Act::Plan(PlannedFault { fault, .. }) = &mut action.act else { return true };
+    if let PlannedFaultKind::Crash { node, sends, .. } = fault {
         (*node, *sends) = (NodeId(0), sends.map(|_| 0));
     }
-    !matches!(fault, Disruption::Ambush { .. } | Disruption::Cut { from: NodeId(1..), .. })
+    !matches!(fault, PlannedFaultKind::Ambush { .. } | PlannedFaultKind::Cut { from: NodeId(1..), .. })
 }
 
 /// Returns the submission run with the given 1-based number, for the program and seed of `base`.
@@ -246,7 +246,7 @@ pub fn outcome(base: &RunSpec, schedule: &Schedule) -> Option<Outcome> {
     };
     let ended = jobs::finish(&run);
     let breach = referee::judge(&ended).expect("a run is a function of its spec, and this one has failed");
-    let number = Timetable::of(&run).map_or(1, |it| it.number);
+    let number = WorkloadPlan::of(&run).map_or(1, |it| it.number);
     Some(Outcome::Failed(Box::new(Failure { run: *run, number, breach, calls: referee::calls(&ended) })))
 }
 
@@ -254,7 +254,7 @@ pub fn outcome(base: &RunSpec, schedule: &Schedule) -> Option<Outcome> {
 pub struct Submission {
     base: RunSpec,
     schedule: Schedule,
-    threads: Threads<Job, Done>,
+    threads: ThreadPool<Job, JobResult>,
 }
 
 impl Submission {
@@ -267,7 +267,7 @@ impl Submission {
     /// Starts judging the program of `base` on the runs selected by `schedule`.
     pub fn with_schedule(base: &RunSpec, schedule: Schedule, threads: Option<usize>) -> Self {
         let runs = Runs::new(base);
-        Self { base: base.clone(), schedule, threads: Threads::new(threads, move |job| runs.work(job)) }
+        Self { base: base.clone(), schedule, threads: ThreadPool::new(threads, move |job| runs.work(job)) }
     }
 
     /// Returns the number of completed runs and the total number.

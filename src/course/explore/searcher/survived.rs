@@ -5,7 +5,7 @@ use lightcone_engine::sim::{EventKind, FateUnit, MessageState, SpanKind, Trace};
 use super::jobs::finish;
 use super::random_faults::Attempts;
 use crate::scenes::RunSpec;
-use crate::scenes::sandbox::workload::referee::Detail;
+use crate::scenes::sandbox::workload::referee::RunDetail;
 
 /// The maximum number of attempts to replay when picking an example run. The work is limited because it runs
 /// on the page's main thread.
@@ -75,7 +75,7 @@ pub fn stormy_run(searched: &RunSpec, tried: u64) -> Option<RunSpec> {
         let run = attempts.run(nth);
         let ended = finish(&run);
         let rank = FaultCounts::of(ended.trace()).rank();
-        if rank > best_rank && ended.halt().is_none() && matches!(Detail::of(&ended), Detail::Plain) {
+        if rank > best_rank && ended.halt().is_none() && matches!(RunDetail::of(&ended), RunDetail::Plain) {
             (best, best_rank) = (Some(run), rank);
         }
         turns += ended.turns();

@@ -13,7 +13,7 @@ const STACK: usize = 8 << 20;
 
 /// A thread pool that turns jobs of type `J` into results of type `D`. When the pool is dropped, each thread
 /// exits after its current job.
-pub(crate) struct Threads<J, D> {
+pub(crate) struct ThreadPool<J, D> {
     work: Arc<dyn Fn(J) -> D + Send + Sync>,
     /// The channels for sending jobs and receiving results, or `None` if there are no worker threads.
     channels: Option<(mpsc::Sender<J>, mpsc::Receiver<thread::Result<D>>)>,
@@ -24,7 +24,7 @@ pub(crate) struct Threads<J, D> {
     busy: usize,
 }
 
-impl<J: Send + 'static, D: Send + 'static> Threads<J, D> {
+impl<J: Send + 'static, D: Send + 'static> ThreadPool<J, D> {
     /// Creates a pool of `count` threads, or of one per core if `count` is `None`.
     pub(crate) fn new(count: Option<usize>, work: impl Fn(J) -> D + Send + Sync + 'static) -> Self {
         let mut threads = Self { work: Arc::new(work), channels: None, own: None, room: 1, busy: 0 };

@@ -5,11 +5,11 @@
 //! that run. Grades depend on this sampling through [`super::mend`], so it must never change.
 
 use lightcone_engine::base::{Duration, NodeId, TrueTime};
-use lightcone_engine::sim::Disruption;
+use lightcone_engine::sim::PlannedFaultKind;
 
 use crate::explore::storm::{pick, stream};
 use crate::scenes::RunSpec;
-use crate::scenes::sandbox::{self, Sides, Source};
+use crate::scenes::sandbox::{self, ByzantineConfig, Source};
 
 /// The choices for which of a traitor's two program instances a node talks to: the first, the second, both or
 /// neither, weighted 2:2:1:1.
@@ -24,13 +24,13 @@ const MAX_CHANGES: u64 = 2;
 pub(super) fn draw(run: &mut RunSpec, source: &Source) {
     let Some(traitors) = &source.traitors else { return };
     let (mut draw, mut plans) = (stream(run.seed, "treason", 0), Vec::new());
-    let sides = |plans: &[(TrueTime, Disruption)]| -> Sides {
+    let sides = |plans: &[(TrueTime, PlannedFaultKind)]| -> ByzantineConfig {
         source.sides(&mut plans.iter().map(|(_, plan)| plan)).expect("the text has traitors")
     };
     for nth in (0..traitors.nodes.len() as u16).filter(|_| !traitors.are_named) {
         let node = NodeId(draw.below(source.nodes.len() as u64) as u16);
         if !sides(&plans).is_traitor(node) {
-            plans.push((TrueTime::ZERO, Disruption::Traitor { nth, node }));
+            plans.push((TrueTime::ZERO, PlannedFaultKind::Traitor { nth, node }));
         }
     }
     let (mut from, calm) =
@@ -40,7 +40,7 @@ pub(super) fn draw(run: &mut RunSpec, source: &Source) {
         for node in NodeId::first(source.nodes.len()).filter(|node| !before.is_traitor(*node)) {
             let faces @ [first, second] = pick(&mut draw, &FACES);
             if faces != before.faces(node) {
-                plans.push((from, Disruption::Faces { node, first, second }));
+                plans.push((from, PlannedFaultKind::Faces { node, first, second }));
             }
         }
         // Favour early changes, because a protocol makes most of its decisions early.

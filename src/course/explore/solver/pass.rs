@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use super::MAX_STATES;
 use crate::board::MAX_MOVES;
-use crate::explore::orders::games::{Choice, Ending, Games, MAX_WAITING, Position, Series, Timing};
+use crate::explore::orders::games::{Choice, Ending, Games, MAX_WAITING, Position, TimeoutSeries, Timing};
 use crate::explore::search::{Outcome, Search, System};
 
 /// The increasing limits on (timer firings, deliveries) to try when an unlimited search has too many states.
@@ -132,9 +132,9 @@ pub(super) fn is_flooded(games: &Games, position: &Position) -> bool {
 }
 
 /// The state space that one solver pass explores from a given position.
-struct Onward(Rc<Games>, Position, Pass);
+struct PassSystem(Rc<Games>, Position, Pass);
 
-impl System for Onward {
+impl System for PassSystem {
     type State = Position;
     type Choice = Choice;
 
@@ -157,33 +157,33 @@ impl System for Onward {
     }
 }
 
-type Stops = Box<dyn Fn(&Position) -> bool>;
+type StopCondition = Box<dyn Fn(&Position) -> bool>;
 
 /// A solver pass in progress.
-pub(super) struct Passing {
+pub(super) struct RunningPass {
     games: Rc<Games>,
-    search: Search<Onward, Stops>,
+    search: Search<PassSystem, StopCondition>,
     max_states: usize,
     /// The value of [`Games::moves_followed`] when the pass started.
     followed: usize,
     /// The move limits of this pass that have actually prevented a move.
     reached: Rc<Cell<Limit>>,
     /// The search's shared state for probing series of timeouts, or `None` if this pass does not probe them.
-    series: Option<Rc<RefCell<Series>>>,
+    series: Option<Rc<RefCell<TimeoutSeries>>>,
 }
 
-impl Passing {
+impl RunningPass {
     pub(super) fn new(
         games: &Rc<Games>,
         pass: Pass,
         position: &Position,
-        series: &Rc<RefCell<Series>>,
+        series: &Rc<RefCell<TimeoutSeries>>,
     ) -> Self {
         let (own, followed, max_states) = (Rc::clone(games), games.moves_followed(), pass.max_states(games));
         let (reached, series) =
             (Rc::new(Cell::new(Limit::NONE)), pass.is_series().then(|| Rc::clone(series)));
         let noted = Rc::clone(&reached);
-        let stops: Stops = match series.clone() {
+        let stops: StopCondition = match series.clone() {
             Some(series) => Box::new(move |it| {
                 let series = &mut *series.borrow_mut();
                 own.is_broken(it) || series.is_spent() || !it.has_overflowed && series.fails_from(&own, it)
@@ -205,7 +205,7 @@ impl Passing {
                     || own.moves_followed() - followed > FOLLOWED_PER_STATE * max_states
             }),
         };
-        let search = Search::new(Onward(Rc::clone(games), pass.start(position), pass), stops, max_states);
+        let search = Search::new(PassSystem(Rc::clone(games), pass.start(position), pass), stops, max_states);
         Self { games: Rc::clone(games), search, max_states, followed, reached, series }
     }
 

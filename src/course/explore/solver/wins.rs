@@ -7,12 +7,12 @@ use crate::board::Board;
 use crate::explore::orders::games::{Position, Timing};
 
 /// A cache of whether a failure is reachable, keyed by a position's hash and the number of moves allowed.
-type Known = BTreeMap<(u64, usize), bool>;
+type ReachabilityCache = BTreeMap<(u64, usize), bool>;
 
 impl Solver {
     /// Returns up to `max` games that make the program fail within `moves` further moves.
     pub fn wins(&self, board: &Board, moves: usize, max: usize) -> Vec<Board> {
-        let (mut wins, mut known) = (Vec::new(), Known::new());
+        let (mut wins, mut known) = (Vec::new(), ReachabilityCache::new());
         let mut open = Vec::from_iter(self.position(board).map(|position| (board.clone(), position, moves)));
         while let Some((board, position, left)) = open.pop().filter(|_| wins.len() < max) {
             if left == 0 || board.harm().is_some() {
@@ -33,7 +33,7 @@ impl Solver {
         wins
     }
 
-    fn breaks_within(&self, position: &Position, moves: usize, known: &mut Known) -> bool {
+    fn breaks_within(&self, position: &Position, moves: usize, known: &mut ReachabilityCache) -> bool {
         let key = (position.digest(Timing::Any), moves);
         if let Some(breaks) = known.get(&key) {
             return *breaks;

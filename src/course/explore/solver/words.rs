@@ -9,7 +9,7 @@ use crate::explore::orders::games::{Games, MIN_FOLLOWED, Overflow};
 
 /// The reason why a search is inconclusive.
 #[derive(Clone, Copy)]
-pub(super) enum Doubt {
+pub(super) enum UndecidedReason {
     Clock,
     Chance,
     TooMany,
@@ -24,7 +24,7 @@ pub(super) enum Doubt {
     Differs,
 }
 
-impl Doubt {
+impl UndecidedReason {
     /// Returns `Clock` or `Chance` if the program reads a clock or uses randomness, neither of which the
     /// search varies.
     pub(super) fn of_inputs(games: &Games) -> Option<Self> {

@@ -1,7 +1,7 @@
 //! The two `twin` lines that define a step's comparison run. It is derived from the run on screen, so an
 //! intervention or dial change affects both.
 
-use crate::lesson::block::{Bad, Line};
+use crate::lesson::block::{BlockError, Line};
 use crate::lesson::settings;
 use crate::lesson::{Fact, Moment, Until, acts};
 use crate::scenes::{Evidence, RunSpec};
@@ -21,7 +21,7 @@ pub struct Twins {
 
 impl Twins {
     /// Parses a step's `twin` lines. `lines` must not be empty.
-    pub(super) fn read(moment: &Moment, lines: &[Line<'_>]) -> Result<Self, Bad> {
+    pub(super) fn read(moment: &Moment, lines: &[Line<'_>]) -> Result<Self, BlockError> {
         let own = lines.iter().find(|(_, key, _)| *key == "twin");
         let other = lines
             .iter()
@@ -52,7 +52,7 @@ impl Twins {
         twin
     }
 
-    fn change(&self, run: &mut RunSpec) -> Result<(), Bad> {
+    fn change(&self, run: &mut RunSpec) -> Result<(), BlockError> {
         let (acts, sets): (Vec<_>, Vec<_>) =
             self.with.iter().map(|set| (0, set.as_str())).partition(|(_, set)| acts::is_act(set));
         let (own, changed) = (run.clone(), settings::run(run, &sets)?);

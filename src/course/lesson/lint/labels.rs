@@ -9,8 +9,8 @@ use super::MAX_OFFERED;
 use crate::lesson::aids::Aids;
 use crate::lesson::measure::Part;
 use crate::lesson::names::Names;
-use crate::lesson::nearest::{self, Known};
-use crate::lesson::source::{Legible, StepSource};
+use crate::lesson::nearest::{self, Candidate};
+use crate::lesson::source::{ParsedExtent, StepSource};
 use crate::lesson::{Fact, Measure, Problem, Said, StagedLesson, Step, Until};
 use crate::scenes::RunSpec;
 
@@ -165,7 +165,7 @@ fn of_step<'s>(step: &'s Step, source: &'s StepSource) -> Vec<(usize, &'s str)> 
     [&step.result, &step.answer].into_iter().for_each(|text| add(source.answer, of_text(text)));
     if let Some(moment) = &step.moment {
         let look = &moment.look;
-        if source.legible == Legible::Labels {
+        if source.legible == ParsedExtent::Labels {
             for (key, until) in [("until", Some(&moment.until)), ("asked at", moment.asked_at.as_ref())] {
                 if let Some(Until::Event(pick)) = until {
                     add(source.line(key), vec![&pick.label]);
@@ -253,7 +253,7 @@ fn as_chip(step: &Step, text: &str) -> Option<String> {
 /// Suggests replacements for an unknown label: the most similar known ones, or else the first few.
 fn advice(label: &str, seen: &BTreeMap<String, String>) -> String {
     let words = seen.iter().filter(|(word, _)| !word.is_empty());
-    let known: Vec<Known> = words.map(|(word, written)| (format!("{written:?}"), word.clone())).collect();
+    let known: Vec<Candidate> = words.map(|(word, written)| (format!("{written:?}"), word.clone())).collect();
     nearest::guess(label.trim_end_matches(|it: char| it.is_ascii_digit()).trim_end(), &known).unwrap_or_else(
         || {
             format!(

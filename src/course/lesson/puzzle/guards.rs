@@ -4,7 +4,7 @@
 use super::PuzzleSpec;
 use super::keys::{keys_and_diff, node, nodes, quotes, split, unknown_key};
 use crate::board::Budget;
-use crate::lesson::block::{Bad, list};
+use crate::lesson::block::{BlockError, list};
 
 const GOAL: [&str; 9] = ["say", "else", "reach", "ends", "always ends", "never", "after", "without", "moves"];
 
@@ -84,7 +84,7 @@ pub struct Variation {
 }
 
 /// Calls `read` with the key and value of each line.
-fn each_key(block: &str, read: &mut dyn FnMut(&str, &str) -> Result<(), String>) -> Result<(), Bad> {
+fn each_key(block: &str, read: &mut dyn FnMut(&str, &str) -> Result<(), String>) -> Result<(), BlockError> {
     block.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()).try_for_each(|(place, line)| {
         let (key, value) = split(line);
         read(&key, value).map_err(|why| (place, why))
@@ -93,7 +93,7 @@ fn each_key(block: &str, read: &mut dyn FnMut(&str, &str) -> Result<(), String>)
 
 impl PuzzleSpec {
     /// Parses a `goal` block that starts at `line`, and adds it to the puzzle.
-    pub(in crate::lesson) fn add_goal(&mut self, block: &str, line: usize) -> Result<(), Bad> {
+    pub(in crate::lesson) fn add_goal(&mut self, block: &str, line: usize) -> Result<(), BlockError> {
         let nodes = nodes(&self.given.text)?;
         let (mut sentence, mut missed) = (String::new(), String::new());
         let (mut demands, mut without, mut after) = (Vec::new(), Vec::new(), None);
@@ -132,7 +132,7 @@ impl PuzzleSpec {
     }
 
     /// Parses a `variation` block that starts at `line`. The goals must have been added first.
-    pub(in crate::lesson) fn add_variation(&mut self, block: &str, line: usize) -> Result<(), Bad> {
+    pub(in crate::lesson) fn add_variation(&mut self, block: &str, line: usize) -> Result<(), BlockError> {
         if self.guards.variation.is_some() {
             return Err((0, "a puzzle can have only one variation; merge the two blocks".to_owned()));
         }
@@ -166,7 +166,7 @@ impl PuzzleSpec {
 
     /// Parses a `cheat` block, which holds a bogus fix that must be rejected. Its `say` line is only a
     /// comment.
-    pub(in crate::lesson) fn add_cheat(&mut self, block: &str, line: usize) -> Result<(), Bad> {
+    pub(in crate::lesson) fn add_cheat(&mut self, block: &str, line: usize) -> Result<(), BlockError> {
         let (keys, text, _) = keys_and_diff(block, &self.given.text)?;
         each_key(&keys.join("\n"), &mut |key, _| {
             if key == "say" { Ok(()) } else { Err(unknown_key(key, &["say"])) }

@@ -1,8 +1,8 @@
 //! Parses the lines of `puzzle` and `cure` blocks.
 
-use super::{Card, Cure, ICONS, PICTURES, PuzzleSpec, Rule, Slots, StepRound, Version};
+use super::{Card, OfferedFix, ICONS, PICTURES, PuzzleSpec, Rule, Slots, StepRound, Version};
 use crate::board::{Budget, Move};
-use crate::lesson::block::{Bad, list};
+use crate::lesson::block::{BlockError, list};
 use crate::lesson::sanitize::{inline, marked};
 use crate::lesson::{nearest, program};
 use crate::scenes::sandbox::Source;
@@ -35,7 +35,7 @@ const CURE: [&str; 19] = [
 
 impl PuzzleSpec {
     /// Parses a `puzzle` block for the program `text`.
-    pub(in crate::lesson) fn read(block: &str, text: &str) -> Result<Self, Bad> {
+    pub(in crate::lesson) fn read(block: &str, text: &str) -> Result<Self, BlockError> {
         let nodes = nodes(text)?;
         let given = Version {
             text: text.to_owned(),
@@ -105,7 +105,7 @@ impl PuzzleSpec {
 
     /// Parses and adds the candidate fix whose block starts at `line`. The block consists of keys, a blank
     /// line and a diff.
-    pub(in crate::lesson) fn add_cure(&mut self, block: &str, line: usize) -> Result<(), Bad> {
+    pub(in crate::lesson) fn add_cure(&mut self, block: &str, line: usize) -> Result<(), BlockError> {
         let (keys, text, changed) = keys_and_diff(block, &self.given.text)?;
         let nodes = nodes(&text).map_err(|(_, why)| (keys.len(), why))?;
         if nodes.len() != self.given.cards.len() {
@@ -118,7 +118,7 @@ impl PuzzleSpec {
         let new_lines = changed.iter().filter_map(new_line).map(|line| line.trim().to_owned());
         let new_lines: Vec<String> = new_lines.filter(|line| line.contains(char::is_alphanumeric)).collect();
         let version = Version { text, noted: None, guilty: None, idea: String::new(), ..self.given.clone() };
-        let mut cure = Cure { version, line, ..Cure::default() };
+        let mut cure = OfferedFix { version, line, ..OfferedFix::default() };
         for (place, line) in keys.iter().enumerate() {
             cure.set(line, self, &nodes).map_err(|why| (place, why))?;
         }
@@ -160,7 +160,7 @@ impl PuzzleSpec {
 
     /// Checks that every way to fill in the puzzle's `slots` sentence has a fix. `block` is the text of the
     /// `puzzle` block.
-    pub(in crate::lesson) fn check_slots(&self, block: &str) -> Result<(), Bad> {
+    pub(in crate::lesson) fn check_slots(&self, block: &str) -> Result<(), BlockError> {
         let is_open =
             |choice: &Vec<usize>| self.has_slots() && self.cures.iter().all(|cure| cure.choice != *choice);
         self.slots.choices().into_iter().find(is_open).map_or(Ok(()), |choice| {
@@ -173,7 +173,7 @@ impl PuzzleSpec {
     }
 }
 
-impl Cure {
+impl OfferedFix {
     fn set(&mut self, line: &str, spec: &PuzzleSpec, nodes: &[String]) -> Result<(), String> {
         let (key, value) = split(line);
         match key.as_str() {
@@ -229,7 +229,7 @@ impl Version {
         Ok(())
     }
 
-    fn check_guilty(&self, block: &str) -> Result<(), Bad> {
+    fn check_guilty(&self, block: &str) -> Result<(), BlockError> {
         let count = self.rules.len();
         self.guilty.filter(|rule| *rule >= count).map_or(Ok(()), |rule| {
             Err((place_of("guilty", block), format!("there is no rule {}; the puzzle has {count}", rule + 1)))
@@ -291,7 +291,7 @@ impl Version {
 pub(super) fn keys_and_diff<'b>(
     block: &'b str,
     given: &str,
-) -> Result<(Vec<&'b str>, String, Vec<program::Lines>), Bad> {
+) -> Result<(Vec<&'b str>, String, Vec<program::Lines>), BlockError> {
     let keys: Vec<&str> = block.lines().take_while(|line| !line.trim().is_empty()).collect();
     let diff: Vec<&str> = block.lines().skip(keys.len()).collect();
     if diff.is_empty() {
@@ -332,7 +332,7 @@ pub(super) fn node(name: &str, nodes: &[String]) -> Result<usize, String> {
     place.ok_or_else(|| format!("there is no node {name:?}; choose one of {}", nodes.join(", ")))
 }
 
-pub(super) fn nodes(text: &str) -> Result<Vec<String>, Bad> {
+pub(super) fn nodes(text: &str) -> Result<Vec<String>, BlockError> {
     Source::read(text).map(|source| source.nodes).map_err(|it| (0, format!("{}; {}", it.what, it.help)))
 }
 

@@ -2,7 +2,7 @@
 
 use super::PuzzleSpec;
 use super::keys::split;
-use crate::lesson::block::Bad;
+use crate::lesson::block::BlockError;
 
 /// The round of a puzzle that a lesson step covers. Variants are in the order of play.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -35,7 +35,7 @@ impl StepRound {
     }
 
     /// Parses the `round` key of a `puzzle` block, if it has one.
-    pub(in crate::lesson) fn of_block(block: &str) -> Result<Option<Self>, Bad> {
+    pub(in crate::lesson) fn of_block(block: &str) -> Result<Option<Self>, BlockError> {
         let line = block.lines().map(split).enumerate().find(|(_, (key, _))| key == "round");
         let Some((place, (_, name))) = line else { return Ok(None) };
         let why = || (place, format!("{name:?} is not a round; write break, patch, fix or write"));

@@ -2,14 +2,14 @@
 
 use pulldown_cmark::{Event, Tag, TagEnd};
 
-use super::Source;
+use super::LessonParser;
 use crate::lesson::markdown::take_block;
 use crate::lesson::reader::Reader;
 use crate::lesson::sanitize::{Piece, inline, render};
-use crate::lesson::source::{Legible, Stated, StepSource};
+use crate::lesson::source::{ParsedExtent, StatedFact, StepSource};
 use crate::lesson::{Choice, Problem, Said};
 
-impl Source<'_> {
+impl LessonParser<'_> {
     pub(super) fn choices(
         &self,
         items: &[&[Piece<'_>]],
@@ -24,7 +24,7 @@ impl Source<'_> {
                 "a question needs two choices or more, with only the right one in bold: `- **choice**`";
             self.note(self.bad(at, what));
             choices.iter_mut().for_each(|choice| choice.is_right = false);
-            source.legible = source.legible.min(Legible::Run);
+            source.legible = source.legible.min(ParsedExtent::Run);
         }
         choices
     }
@@ -58,7 +58,7 @@ pub(super) fn stated(
     text: &str,
     reader: &Reader,
     choices: usize,
-) -> Result<Stated, Problem> {
+) -> Result<StatedFact, Problem> {
     let choice = nth.parse::<usize>().ok().filter(|nth| (1..=choices).contains(nth)).map(|nth| nth - 1);
     if choice.is_none() && !nth.is_empty() {
         let why =
@@ -66,5 +66,5 @@ pub(super) fn stated(
         return Err(Problem::error(line, why));
     }
     let fact = reader.fact(text).map_err(|why| Problem::error(line, why))?;
-    Ok(Stated { line, choice, text: text.to_owned(), fact })
+    Ok(StatedFact { line, choice, text: text.to_owned(), fact })
 }

@@ -4,7 +4,7 @@
 use lightcone_engine::base::Seed;
 use pulldown_cmark::{Event, Tag};
 
-use super::Source;
+use super::LessonParser;
 use super::program::Program;
 use crate::challenge::WORKLOADS;
 use crate::lesson::block::Line;
@@ -20,7 +20,7 @@ const OWN_KEYS: [&str; 2] = ["par", "seed"];
 /// about its runs.
 const SHARED_KEYS: [&str; 3] = ["hint", "line", "cards"];
 
-impl Source<'_> {
+impl LessonParser<'_> {
     /// Rejects other program blocks and answer lists in a step that has a `challenge` block.
     pub(super) fn check_challenge(&self, section: &[Piece<'_>]) -> Result<(), Problem> {
         if !section.iter().any(|piece| is_fenced("challenge", piece)) {

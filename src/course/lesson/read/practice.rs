@@ -2,7 +2,7 @@
 
 use pulldown_cmark::{Event, HeadingLevel, Tag};
 
-use super::Source;
+use super::LessonParser;
 use crate::lesson::markdown::{is_fenced, take_block, take_fenced, text_of};
 use crate::lesson::practice::ProblemSpec;
 use crate::lesson::sanitize::{Piece, inline, render};
@@ -24,7 +24,7 @@ const EXCLUDED: [&str; 11] = [
     "summary",
 ];
 
-impl Source<'_> {
+impl LessonParser<'_> {
     pub(super) fn problem_step(
         &self,
         heading: String,

@@ -3,8 +3,8 @@
 use lightcone_words::say;
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
-use super::{Shown, Source};
-use crate::lesson::block::{Bad, Line};
+use super::{InheritedState, LessonParser};
+use crate::lesson::block::{BlockError, Line};
 use crate::lesson::design::AnswerProgram;
 use crate::lesson::markdown::{is_fenced, take_fenced};
 use crate::lesson::offer::{self, Offer};
@@ -53,13 +53,13 @@ impl Program {
     }
 }
 
-impl Source<'_> {
+impl LessonParser<'_> {
     /// Applies the step's program blocks, and returns the result and the section without those blocks. Later
     /// steps inherit the program with the reference fix applied.
     pub(super) fn program<'t>(
         &self,
         section: &[Piece<'t>],
-        shown: &mut Shown,
+        shown: &mut InheritedState,
     ) -> Result<(Program, Vec<Piece<'t>>), Problem> {
         self.check_challenge(section)?;
         let (mut program, mut section) =
@@ -133,7 +133,7 @@ impl Source<'_> {
             Some(text) => program::changed(text, &block).map_err(|bad| self.in_block(at, bad))?,
             None => return Err(self.bad(at, "there is no program yet; put a `program` block first")),
         };
-        let wrong = |mistake: lightcone_exercises::Mistake| {
+        let wrong = |mistake: lightcone_exercises::SourceError| {
             let (line, what) = (mistake.line as usize, [mistake.what, mistake.help].join("; "));
             let what = what.trim_end_matches("; ");
             match name {
@@ -197,7 +197,7 @@ impl Source<'_> {
 }
 
 /// Returns, for each conditional (`if`) assertion, the HTML feedback for a program that fails it.
-fn otherwise(lines: &[Line<'_>]) -> Result<Vec<String>, Bad> {
+fn otherwise(lines: &[Line<'_>]) -> Result<Vec<String>, BlockError> {
     let (mut replies, mut follows_fact) = (Vec::new(), false);
     for &(place, key, value) in lines {
         let is_fact = key == "shows" && value.contains(" if ");

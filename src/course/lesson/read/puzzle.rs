@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use pulldown_cmark::{Event, HeadingLevel, Tag};
 
-use super::{Shown, Source};
-use crate::lesson::block::Bad;
+use super::{InheritedState, LessonParser};
+use crate::lesson::block::BlockError;
 use crate::lesson::markdown::{is_fenced, take_block, take_fenced};
 use crate::lesson::puzzle::{PuzzleSpec, StepRound};
 use crate::lesson::sanitize::{Piece, inline, render};
@@ -17,7 +17,7 @@ const EXCLUDED: [&str; 9] =
     ["puzzle", "cause", "figure", "run", "beats", "mend", "challenge", "write", "summary"];
 
 /// A function that parses a block, given its text and line number, and adds it to a puzzle.
-type Add = fn(&mut PuzzleSpec, &str, usize) -> Result<(), Bad>;
+type Add = fn(&mut PuzzleSpec, &str, usize) -> Result<(), BlockError>;
 
 /// The blocks that extend a `puzzle` block, each with its parser, in the order in which they are parsed.
 const PARTS: [(&str, Add); 4] = [
@@ -27,13 +27,13 @@ const PARTS: [(&str, Add); 4] = [
     ("cheat", PuzzleSpec::add_cheat),
 ];
 
-impl Source<'_> {
+impl LessonParser<'_> {
     pub(super) fn puzzle_step(
         &self,
         heading: String,
         section: &[Piece<'_>],
         staged: &mut StagedLesson,
-        shown: &mut Shown,
+        shown: &mut InheritedState,
         source: &mut StepSource,
     ) -> Result<(Step, Arc<PuzzleSpec>), Problem> {
         let (found, rest) = take_fenced("puzzle", section);

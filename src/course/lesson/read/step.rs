@@ -6,24 +6,24 @@ use pulldown_cmark::{Event, HeadingLevel, Tag};
 
 use super::answers::stated;
 use super::program::Program;
-use super::{Shown, Source};
+use super::{InheritedState, LessonParser};
 use crate::lesson::beats::{self, Beat};
-use crate::lesson::block::{Bad, Line, NO_LINE, lines_and_mistakes};
+use crate::lesson::block::{BlockError, Line, NO_LINE, lines_and_mistakes};
 use crate::lesson::markdown::{block_length, is_fenced, items_of, take_block, take_fenced, text_of};
 use crate::lesson::reader::Reader;
 use crate::lesson::sanitize::{Piece, render};
-use crate::lesson::source::{Legible, StepSource};
+use crate::lesson::source::{ParsedExtent, StepSource};
 use crate::lesson::{
     AnswerMatrix, DRAWS, Figure, Moment, Problem, Said, Staging, Step, moment, nearest, summary,
 };
 use crate::scenes::{self, RunSpec};
 
-impl Source<'_> {
+impl LessonParser<'_> {
     pub(super) fn step(
         &self,
         heading: String,
         section: &[Piece<'_>],
-        shown: &mut Shown,
+        shown: &mut InheritedState,
         source: &mut StepSource,
     ) -> Result<Step, Problem> {
         let (exercise, section) = self.exercise(section);
@@ -62,7 +62,7 @@ impl Source<'_> {
         match (&mut moment, program.at) {
             (Some(moment), _) => {
                 let staged = self.stage_program(&program, (run_at, &lines), moment, &mut shown.staging);
-                source.legible = self.or_note(staged).map_or(Legible::Labels, |()| source.legible);
+                source.legible = self.or_note(staged).map_or(ParsedExtent::Labels, |()| source.legible);
             }
             (None, Some(at)) => {
                 return Err(self.bad(
@@ -175,8 +175,8 @@ impl Source<'_> {
         run_at: Option<usize>,
         lines: &[Line<'_>],
         program: &Program,
-        shown: &mut Shown,
-        bad: &mut Vec<Bad>,
+        shown: &mut InheritedState,
+        bad: &mut Vec<BlockError>,
     ) -> Result<Option<Moment>, Problem> {
         let has = |wanted: &str| lines.iter().any(|(_, key, _)| *key == wanted);
         let in_run = |bad| self.in_block(run_at.unwrap_or(0), bad);

@@ -7,7 +7,7 @@ use lightcone_words::say;
 use super::single_puzzles::SinglePuzzle;
 use super::{Topic, extra, find, problem_sets, puzzle_sets};
 
-struct Rung {
+struct ChallengeEntry {
     topic: Topic,
     /// The estimated time to reach a first solution, in minutes.
     minutes: usize,
@@ -19,18 +19,18 @@ const fn one_step(id: &'static str, term: &'static str, title: &'static str) -> 
     Topic { contents: Some("1"), ..extra(id, term).titled(title) }
 }
 
-static LADDER: [Rung; 7] = [
-    Rung {
+static LADDER: [ChallengeEntry; 7] = [
+    ChallengeEntry {
         topic: one_step("challenge-once", say!("term.challenge-once"), say!("title.challenge-once")),
         minutes: 15,
         after: &["thruster", "delivery"],
     },
-    Rung {
+    ChallengeEntry {
         topic: one_step("challenge-ids", say!("term.challenge-ids"), say!("title.challenge-ids")),
         minutes: 15,
         after: &["thruster", "clock-sync"],
     },
-    Rung {
+    ChallengeEntry {
         topic: one_step(
             "challenge-broadcast",
             say!("term.challenge-broadcast"),
@@ -39,17 +39,17 @@ static LADDER: [Rung; 7] = [
         minutes: 30,
         after: &["gossip"],
     },
-    Rung {
+    ChallengeEntry {
         topic: one_step("challenge-counter", say!("term.challenge-counter"), say!("title.challenge-counter")),
         minutes: 30,
         after: &["gossip", "crdts"],
     },
-    Rung {
+    ChallengeEntry {
         topic: one_step("challenge-chat", say!("term.challenge-chat"), say!("title.challenge-chat")),
         minutes: 45,
         after: &["clock-sync", "answer-first"],
     },
-    Rung {
+    ChallengeEntry {
         topic: one_step(
             "challenge-register",
             say!("term.challenge-register"),
@@ -58,7 +58,7 @@ static LADDER: [Rung; 7] = [
         minutes: 60,
         after: &["two-questions", "promises"],
     },
-    Rung {
+    ChallengeEntry {
         topic: one_step("challenge-cas", say!("term.challenge-cas"), say!("title.challenge-cas")),
         minutes: 180,
         after: &["raft", "raft-votes", "deposed", "paxos"],
@@ -78,7 +78,7 @@ pub fn challenges_after(id: &str) -> Vec<&'static Topic> {
 }
 
 impl Topic {
-    fn rung(&self) -> Option<&'static Rung> {
+    fn rung(&self) -> Option<&'static ChallengeEntry> {
         LADDER.iter().find(|rung| rung.topic.id == self.id)
     }
 

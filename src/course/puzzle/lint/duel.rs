@@ -1,11 +1,11 @@
 //! Lints a puzzle's later rounds: the incomplete patch, the selectable fixes and the guards against trivial
 //! fixes.
 
-use super::{Check, Examined};
+use super::{Check, SearchedProgram};
 use crate::board::{Board, Move};
 use crate::lesson::Problem;
 use crate::puzzle::guarded::{Guarded, with_goal};
-use crate::puzzle::{CureVerdict, Referee, guilty_move, replayed};
+use crate::puzzle::{FixVerdict, FixVerifier, guilty_move, replayed};
 
 /// The maximum number of shortest winning games that are replayed against a patch.
 const MAX_WINS: usize = 500;
@@ -40,7 +40,7 @@ impl Check<'_> {
         is_fit
     }
 
-    pub(super) fn duel(&mut self, given: &Examined, won: &Board) {
+    pub(super) fn duel(&mut self, given: &SearchedProgram, won: &Board) {
         let spec = self.spec;
         if let Some(patch) = spec.patch() {
             let (start, line) = (spec.board(Some(patch)), spec.cures[patch].line);
@@ -52,19 +52,19 @@ impl Check<'_> {
                 );
                 self.report.add(Problem::error(line, why));
             }
-            if Examined::of(start).ok().and_then(|it| it.shortest()).is_none() {
+            if SearchedProgram::of(start).ok().and_then(|it| it.shortest()).is_none() {
                 self.report
                     .add(Problem::error(line, "no game breaks this patch; leave `patch:` out".to_owned()));
             }
         }
         for (line, text) in &spec.guards.cheats {
-            let why = match Referee::new(spec, text).run() {
-                CureVerdict::Broken(_) | CureVerdict::Missed(_) => continue,
-                CureVerdict::Holds(_) => {
+            let why = match FixVerifier::new(spec, text).run() {
+                FixVerdict::Broken(_) | FixVerdict::Missed(_) => continue,
+                FixVerdict::Holds(_) => {
                     "this cheat passes; add a goal or a variation that rejects it".to_owned()
                 }
-                CureVerdict::Undecided(why) => format!("the search cannot judge this cheat. {why}"),
-                CureVerdict::Refused(it) => format!("this cheat is never searched: {}; {}", it.what, it.help),
+                FixVerdict::Undecided(why) => format!("the search cannot judge this cheat. {why}"),
+                FixVerdict::Refused(it) => format!("this cheat is never searched: {}; {}", it.what, it.help),
             };
             self.report.add(Problem::error(*line, why));
         }
@@ -74,14 +74,14 @@ impl Check<'_> {
     /// in the lesson.
     pub(super) fn defence(&mut self, nth: usize) {
         let (spec, cure) = (self.spec, &self.spec.cures[nth]);
-        let why = match (Referee::new(spec, &cure.version.text).run(), cure.is_sound) {
-            (CureVerdict::Holds(_), true) => match spec.board(Some(nth)).after(&cure.price_run) {
+        let why = match (FixVerifier::new(spec, &cure.version.text).run(), cure.is_sound) {
+            (FixVerdict::Holds(_), true) => match spec.board(Some(nth)).after(&cure.price_run) {
                 Ok(price) if price.harm().is_none() => return,
                 _ => "`price run:` has a move that is not offered; copy the moves from a game's address"
                     .to_owned(),
             },
-            (CureVerdict::Missed(_), false) => return,
-            (CureVerdict::Broken(attack), false) => {
+            (FixVerdict::Missed(_), false) => return,
+            (FixVerdict::Broken(attack), false) => {
                 if attack.setting.is_empty() {
                     self.ending(&cure.version, &attack.end, cure.line);
                 }
@@ -93,16 +93,16 @@ impl Check<'_> {
                 }
                 return;
             }
-            (CureVerdict::Holds(proof), false) => format!("no run breaks this fix; write `holds:`. {proof}"),
-            (CureVerdict::Broken(attack), true) => {
+            (FixVerdict::Holds(proof), false) => format!("no run breaks this fix; write `holds:`. {proof}"),
+            (FixVerdict::Broken(attack), true) => {
                 let moves = Move::write(&attack.end.moves());
                 format!("a run breaks this fix ({moves}); correct it, or write `fails:`. {}", attack.setting)
             }
-            (CureVerdict::Missed(why), true) => {
+            (FixVerdict::Missed(why), true) => {
                 format!("this fix misses a goal; correct the fix or the goal. {why}")
             }
-            (CureVerdict::Undecided(why), _) => format!("the search cannot judge this fix. {why}"),
-            (CureVerdict::Refused(it), _) => format!("{}; {}", it.what, it.help),
+            (FixVerdict::Undecided(why), _) => format!("the search cannot judge this fix. {why}"),
+            (FixVerdict::Refused(it), _) => format!("{}; {}", it.what, it.help),
         };
         self.report.add(Problem::error(cure.line, why.trim_end().to_owned()));
     }

@@ -12,13 +12,13 @@ use crate::scenes::Evidence;
 use crate::scenes::said::said_by;
 
 /// Identifies a broadcast by its sender and the sender's sequence number.
-type Name = (NodeId, u32);
+type BroadcastId = (NodeId, u32);
 
 /// The broadcasts that each node has read or sent, and the causal dependencies of each broadcast.
 #[derive(Default)]
 struct Known {
-    by_node: BTreeMap<NodeId, BTreeSet<Name>>,
-    causes: BTreeMap<Name, BTreeSet<Name>>,
+    by_node: BTreeMap<NodeId, BTreeSet<BroadcastId>>,
+    causes: BTreeMap<BroadcastId, BTreeSet<BroadcastId>>,
 }
 
 /// Scans the trace for broadcasts that were read before their causes, and stops at the first whose reader
@@ -51,7 +51,7 @@ fn follow(run: &Evidence<'_>, mut is_enough: impl FnMut(NodeId) -> bool) -> (Kno
 }
 
 /// Decodes a message's payload to identify the broadcast that it carries.
-fn name_of(trace: &Trace, message: lightcone_engine::base::MessageId) -> Option<Name> {
+fn name_of(trace: &Trace, message: lightcone_engine::base::MessageId) -> Option<BroadcastId> {
     let author = trace.sender(message);
     let received = trace.first_arrival(message);
     let talk = match received {
@@ -72,7 +72,7 @@ pub(super) fn read_before_its_cause(run: &Evidence<'_>, is_one: impl Fn(NodeId) 
 /// Returns whether there was at least one broadcast, and every node has read all broadcasts.
 pub(super) fn has_all_read_all(run: &Evidence<'_>, nodes: usize) -> bool {
     let (known, _) = follow(run, |_| false);
-    let all: BTreeSet<Name> = known.causes.keys().copied().collect();
+    let all: BTreeSet<BroadcastId> = known.causes.keys().copied().collect();
     let has_all = |node: NodeId| known.by_node.get(&node).is_some_and(|has| all.is_subset(has));
     !all.is_empty() && NodeId::first(nodes).all(has_all)
 }

@@ -14,9 +14,9 @@ use crate::scenes::{RunSpec, circuit};
 pub const SCENE: &str = circuit::SCENE.id;
 
 /// A link-sharing strategy: its display name, and the dial settings that select it.
-type Way = (&'static str, [(&'static str, &'static str); 3]);
+type Strategy = (&'static str, [(&'static str, &'static str); 3]);
 
-static WAYS: [Way; 4] = [
+static WAYS: [Strategy; 4] = [
     (
         say!("plot.circuit"),
         [("circuit.sharing", "circuit"), ("circuit.room", "8"), ("circuit.sender", "datagrams")],
@@ -74,7 +74,7 @@ impl SharedLine {
     /// Returns one plot line per sharing strategy. `points` receives the strategy's measured cells, sorted by
     /// load.
     fn lines(&self, points: impl Fn(&[&Cell]) -> Vec<(u64, u64)>) -> Vec<Line> {
-        let line = |(way, (name, _)): (usize, &Way)| {
+        let line = |(way, (name, _)): (usize, &Strategy)| {
             let mut cells: Vec<&Cell> =
                 self.cells.iter().filter(|cell| cell.way == way && cell.made > 0).collect();
             cells.order_by_key(|cell| cell.load);

@@ -90,7 +90,7 @@ pub(crate) fn ends(name: &str) -> Option<(NodeId, NodeId)> {
 
 /// An extra message that a learner adds to the timetable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Added {
+pub struct AddedMessage {
     /// The time at which the message is scheduled to be sent.
     pub at: TrueTime,
     /// The message's sender.
@@ -117,7 +117,7 @@ impl Partition {
 
 /// A scheduled command to a satellite, from either the timetable or a message that the learner added.
 #[derive(Clone, Copy)]
-pub(super) struct Order {
+pub(super) struct ScheduledCommand {
     pub at: TrueTime,
     pub from: NodeId,
     pub what: &'static str,
@@ -130,7 +130,7 @@ pub(super) struct Order {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Plan {
     /// The added messages, in the order in which they were added. There are at most nine.
-    pub messages: Vec<Added>,
+    pub messages: Vec<AddedMessage>,
     /// The partition that the learner added, if any.
     pub partition: Option<Partition>,
 }
@@ -139,7 +139,7 @@ impl Plan {
     /// Parses the learner's plan from the dials in `settings`.
     pub fn of(settings: &Settings) -> Self {
         let message = |(name, at): (&String, &i64)| {
-            ends(name).map(|(from, to)| Added { at: TrueTime(at.unsigned_abs()), from, to })
+            ends(name).map(|(from, to)| AddedMessage { at: TrueTime(at.unsigned_abs()), from, to })
         };
         let [place, from, until] = DIALS.each_ref().map(|dial| settings.dial(OWNER, dial).unsigned_abs());
         let partition = (place > 0 && from < until).then(|| Partition {
@@ -154,7 +154,7 @@ impl Plan {
     pub fn applied_to(&self, settings: &Settings) -> Settings {
         let mut settings = settings.clone();
         settings.dials.retain(|name, _| !name.starts_with(OWNER));
-        for (nth, Added { at, from, to }) in (1..).zip(&self.messages) {
+        for (nth, AddedMessage { at, from, to }) in (1..).zip(&self.messages) {
             settings.dials.insert(format!("{OWNER}.send{nth}-S{}-S{}", from.0 + 1, to.0 + 1), at.0 as i64);
         }
         if let Some(Partition { below, from, until }) = self.partition {
@@ -166,16 +166,16 @@ impl Plan {
     }
 
     /// Returns the timetable's commands and the learner's added messages, sorted by time.
-    pub(super) fn orders(&self) -> Vec<Order> {
-        let mut orders = Vec::from(TIMETABLE.map(|(at, from, what, to)| Order {
+    pub(super) fn orders(&self) -> Vec<ScheduledCommand> {
+        let mut orders = Vec::from(TIMETABLE.map(|(at, from, what, to)| ScheduledCommand {
             at: tenths(at),
             from,
             what,
             to,
             added: None,
         }));
-        for (nth, &Added { at, from, to }) in self.messages.iter().enumerate() {
-            orders.push(Order { at, from, what: REPORT, to, added: Some(nth) });
+        for (nth, &AddedMessage { at, from, to }) in self.messages.iter().enumerate() {
+            orders.push(ScheduledCommand { at, from, what: REPORT, to, added: Some(nth) });
         }
         orders.order_by_key(|order| (order.at, order.added));
         orders

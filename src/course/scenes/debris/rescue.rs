@@ -2,12 +2,12 @@
 
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
 
-use super::plan::{Added, DRACO, IMPACT, Plan, VEGA, just_after};
+use super::plan::{AddedMessage, DRACO, IMPACT, Plan, VEGA, just_after};
 use super::run::{Flight, Run};
 
 /// The reason why a message fails to bring the debris warning to Draco.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Miss {
+pub enum MissReason {
     /// The sender did not yet have the warning.
     Uninformed,
     /// The message travels away from Draco, the satellite to be warned.
@@ -29,7 +29,7 @@ impl Run {
     }
 
     /// Returns the plan with `added` appended, dropping the oldest messages if there are more than allowed.
-    pub fn plan_with(&self, added: Added) -> Plan {
+    pub fn plan_with(&self, added: AddedMessage) -> Plan {
         let mut plan = self.plan.clone();
         plan.messages.push(added);
         plan.messages.drain(..plan.messages.len().saturating_sub(self.allowance()));
@@ -73,23 +73,23 @@ impl Run {
     }
 
     /// Returns why `flight` fails to advance the warning, if it does fail. Only this one hop is considered.
-    pub fn miss(&self, flight: &Flight) -> Option<Miss> {
+    pub fn miss(&self, flight: &Flight) -> Option<MissReason> {
         match flight.received.filter(|event| *event < self.meeting) {
-            _ if flight.to < flight.from => Some(Miss::Backwards),
-            _ if !flight.is_warning => Some(Miss::Uninformed),
-            _ if self.hears(flight.to).is_some_and(|heard| heard < flight.sent) => Some(Miss::Known),
-            _ if flight.loss.is_some() => Some(Miss::Lost),
-            None => Some(Miss::AfterImpact),
-            received if received != self.hears(flight.to) => Some(Miss::Known),
+            _ if flight.to < flight.from => Some(MissReason::Backwards),
+            _ if !flight.is_warning => Some(MissReason::Uninformed),
+            _ if self.hears(flight.to).is_some_and(|heard| heard < flight.sent) => Some(MissReason::Known),
+            _ if flight.loss.is_some() => Some(MissReason::Lost),
+            None => Some(MissReason::AfterImpact),
+            received if received != self.hears(flight.to) => Some(MissReason::Known),
             Some(received) => {
-                self.report(flight.to).filter(|it| it.sent < received).map(|_| Miss::AfterReport)
+                self.report(flight.to).filter(|it| it.sent < received).map(|_| MissReason::AfterReport)
             }
         }
     }
 
     /// Returns the message at which the warning stops, and why. This is the report of the last node that was
     /// warned before the impact, or else the message that arrived too late for that report.
-    pub fn failure(&self) -> Option<(&Flight, Miss)> {
+    pub fn failure(&self) -> Option<(&Flight, MissReason)> {
         let heard = |node: NodeId| self.hears(node).filter(|event| *event < self.meeting);
         let last: EventId = (VEGA.0..=DRACO.0).rev().map(NodeId).find_map(heard)?;
         let report = self.report(self.trace().node(last)).filter(|report| report.is_warning);
@@ -122,7 +122,7 @@ impl Run {
         let hears = |run: &Self| run.hears(to).map_or(TrueTime(u64::MAX), |event| run.trace().at(event));
         let instants = instants.into_iter().flatten().filter(|at| (heard..IMPACT).contains(at));
         let runs =
-            instants.filter_map(|at| self.with(&self.plan_with(Added { at: just_after(at), from, to })));
+            instants.filter_map(|at| self.with(&self.plan_with(AddedMessage { at: just_after(at), from, to })));
         runs.min_by_key(hears).filter(|run| hears(run) < hears(self))?.rescue_from(to)
     }
 }

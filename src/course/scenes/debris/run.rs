@@ -13,7 +13,7 @@ use lightcone_programs::lookout::{MEETS, PHOTO, Report, SEES, Stamp, WARNING};
 
 use super::NEGLIGIBLE;
 use super::harness::{self, Stamped};
-use super::plan::{END, Order, Partition, Plan, tenths};
+use super::plan::{END, ScheduledCommand, Partition, Plan, tenths};
 use crate::scenes::RunSpec;
 
 /// The time up to which the simulation continues past the scene's end, to find the outcome of messages still
@@ -27,7 +27,7 @@ pub fn fallacies() -> impl Iterator<Item = &'static str> {
 
 /// The reason why a message is lost or late.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Trouble {
+pub enum FailureCause {
     /// An unreliable link drops the message.
     Leak,
     /// The link has high latency.
@@ -78,9 +78,9 @@ pub struct Flight {
     /// The message's receive event, or `None` if it is not received before the run ends.
     pub received: Option<EventId>,
     /// Why the message was lost, if it was. A loss occurs at the moment when the message leaves.
-    pub loss: Option<Trouble>,
+    pub loss: Option<FailureCause>,
     /// The cause and length of the message's longest delay, or `None` if all delays are negligible.
-    pub delay: Option<(Trouble, Duration)>,
+    pub delay: Option<(FailureCause, Duration)>,
 }
 
 /// A completed run of the debris scene, with the data derived from its trace.
@@ -229,12 +229,12 @@ impl Run {
     }
 
     /// Returns the position and interval of each firewall and partition in the run.
-    pub fn walls(&self) -> impl Iterator<Item = (Trouble, Partition)> {
+    pub fn walls(&self) -> impl Iterator<Item = (FailureCause, Partition)> {
         self.trace().spans().filter(|span| span.from < END).filter_map(|span| {
             let first = *span.nodes.iter().min()?;
             let (trouble, below) = match span.kind {
-                SpanKind::Cut => (Trouble::Partition, first),
-                _ => (Trouble::Firewall, NodeId(first.0.checked_sub(1)?)),
+                SpanKind::Cut => (FailureCause::Partition, first),
+                _ => (FailureCause::Firewall, NodeId(first.0.checked_sub(1)?)),
             };
             Some((trouble, Partition { below, from: span.from, until: span.to.unwrap_or(END).min(END) }))
         })
@@ -256,7 +256,7 @@ impl Run {
     }
 }
 
-fn flight(trace: &Trace, (message, copy): (MessageId, u16), sent: EventId, order: Order) -> Flight {
+fn flight(trace: &Trace, (message, copy): (MessageId, u16), sent: EventId, order: ScheduledCommand) -> Flight {
     let fates = trace.fate(message);
     let sum = |effects: &[&str]| {
         let delays =
@@ -267,18 +267,18 @@ fn flight(trace: &Trace, (message, copy): (MessageId, u16), sent: EventId, order
         [&["queued"][..], &["transmission"], &["extra", "jitter"], &["far"], &["processor", "run queue"]]
             .map(sum);
     let delays = [
-        (Trouble::BusySender, trace.at(sent).since(order.at)),
-        (Trouble::Queue, queue),
-        (Trouble::Size, size),
-        (Trouble::Latency, latency),
-        (Trouble::OldRadio, radio),
-        (Trouble::BusyReceiver, processor),
+        (FailureCause::BusySender, trace.at(sent).since(order.at)),
+        (FailureCause::Queue, queue),
+        (FailureCause::Size, size),
+        (FailureCause::Latency, latency),
+        (FailureCause::OldRadio, radio),
+        (FailureCause::BusyReceiver, processor),
     ];
     let cause = |fate: &FateEntry<'_>| match (fate.fault, fate.effect) {
-        (_, "loss") => Trouble::Leak,
-        ("topology", _) => Trouble::StaleAddress,
-        ("administrator", _) => Trouble::Firewall,
-        _ => Trouble::Partition,
+        (_, "loss") => FailureCause::Leak,
+        ("topology", _) => FailureCause::StaleAddress,
+        ("administrator", _) => FailureCause::Firewall,
+        _ => FailureCause::Partition,
     };
     let arrival = trace.arrivals(message).into_iter().find(|&event| trace.received_copy(event) == copy);
     let leaves = trace.at(sent) + queue;

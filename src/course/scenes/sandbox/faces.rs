@@ -10,10 +10,10 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Context, Face, Item, TimerId};
 use lightcone_exercises::sandbox::{Bytes, Input, Reply, Request, Traitor};
 
-use super::guest::{DISK, Guest, LastCall, stored};
+use super::guest::{DISK, SandboxNode, LastCall, stored};
 use super::interpreter::ask;
 use super::source::Source;
-use super::traitors::Sides;
+use super::traitors::ByzantineConfig;
 
 /// The name of a Byzantine node's second program instance. It is used in event labels, which are not
 /// translated, and as the key of that instance's state.
@@ -24,7 +24,7 @@ const SECOND_DISK: &str = "disk of second face";
 
 /// The extra state of a Byzantine node, which runs a second instance of the program.
 #[derive(Clone, Default)]
-pub(super) struct Twin {
+pub(super) struct SecondFace {
     /// The serialised state of the second program instance.
     pub(super) state: Bytes,
     /// The number of messages and timers handled since the node started. The narration uses it to match
@@ -35,7 +35,7 @@ pub(super) struct Twin {
 /// The role in which a handler runs: as an honest node, or as one of a Byzantine node's two program
 /// instances.
 #[derive(Clone, Copy)]
-pub(super) struct Part {
+pub(super) struct HandlerRole {
     has_traitors: bool,
     face: Option<Face>,
     /// A bit mask of the nodes that this program instance does not send to.
@@ -61,7 +61,7 @@ pub(super) fn face_of(number: u32) -> Option<Face> {
     }
 }
 
-impl Part {
+impl HandlerRole {
     /// The role of every node in a program without Byzantine nodes.
     pub(super) const PLAIN: Self = Self { has_traitors: false, face: None, muted: 0, inputs: 0 };
 
@@ -126,18 +126,18 @@ impl Values {
     }
 }
 
-impl Guest {
+impl SandboxNode {
     /// Handles an input in a program with Byzantine nodes. An honest node handles it once; a Byzantine node
     /// passes it to none, one or both of its program instances.
     pub(super) fn handle_among_traitors(
         &mut self,
         input: Input,
         signer: Option<Face>,
-        sides: Sides,
+        sides: ByzantineConfig,
         cx: &mut Context<'_>,
     ) -> bool {
         if !sides.is_traitor(cx.me()) {
-            return self.run(input, Part { has_traitors: true, ..Part::PLAIN }, cx);
+            return self.run(input, HandlerRole { has_traitors: true, ..HandlerRole::PLAIN }, cx);
         }
         let mut twin = self.twin.take().unwrap_or_default();
         match input {
@@ -155,7 +155,7 @@ impl Guest {
         for face in [Face::First, Face::Second].into_iter().filter(is_addressed) {
             let strangers = NodeId::first(self.source.nodes.len()).filter(|it| !sides.reaches(face, *it));
             let muted = strangers.map(|node| 1 << node.0).sum();
-            let part = Part { has_traitors: true, face: Some(face), muted, inputs: twin.inputs };
+            let part = HandlerRole { has_traitors: true, face: Some(face), muted, inputs: twin.inputs };
             let mut swap = |state: &mut Bytes| {
                 if face == Face::Second {
                     std::mem::swap(state, &mut twin.state);

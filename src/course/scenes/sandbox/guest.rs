@@ -10,7 +10,7 @@ use lightcone_exercises::sandbox::{
 };
 use serde::{Serialize, Serializer};
 
-use super::faces::{Part, SECOND_FACE, Twin, face_of};
+use super::faces::{HandlerRole, SECOND_FACE, SecondFace, face_of};
 use super::interpreter::{ask, outcome};
 use super::source::Source;
 
@@ -25,7 +25,7 @@ const MAX_OFFSET: u64 = 1_000;
 
 /// A simulated node that runs the learner's program in the interpreter.
 #[derive(Clone)]
-pub(crate) struct Guest {
+pub(crate) struct SandboxNode {
     pub(super) source: Arc<Source>,
     /// The node's state, serialised in the interpreter's format.
     pub(super) state: Bytes,
@@ -38,7 +38,7 @@ pub(crate) struct Guest {
     offsets: [i64; 2],
     /// The second program instance of a Byzantine node, or `None` for an honest node. `state` belongs to the
     /// first instance.
-    pub(super) twin: Option<Twin>,
+    pub(super) twin: Option<SecondFace>,
 }
 
 /// A summary of a handler call, which the monitor uses to report failures and enforce limits.
@@ -67,7 +67,7 @@ pub(super) fn stored(key: &str, cx: &Context<'_>) -> Bytes {
     Bytes::new(&cx.disk::<Vec<u8>>(key).unwrap_or_default())
 }
 
-impl Guest {
+impl SandboxNode {
     pub(super) fn new(source: Arc<Source>) -> Self {
         Self {
             source,
@@ -85,12 +85,12 @@ impl Guest {
         let sides = self.source.sides(&mut cx.treason());
         match sides {
             Some(sides) => self.handle_among_traitors(input, face, sides, cx),
-            None => self.run(input, Part::PLAIN, cx),
+            None => self.run(input, HandlerRole::PLAIN, cx),
         }
     }
 
     /// Runs a handler and executes its commands. Returns `false` if the input message could not be decoded.
-    pub(super) fn run(&mut self, input: Input, part: Part, cx: &mut Context<'_>) -> bool {
+    pub(super) fn run(&mut self, input: Input, part: HandlerRole, cx: &mut Context<'_>) -> bool {
         let (me, nodes, state) = (cx.me().0, self.source.nodes.len() as u16, self.state.clone());
         let mut call =
             HandlerCall { me, nodes, state, input, now: 0, wall: 0, seed: 0, traitor: part.traitor() };
@@ -163,7 +163,7 @@ impl Guest {
     }
 }
 
-fn carry_out(effect: EffectKind, part: Part, cx: &mut Context<'_>) {
+fn carry_out(effect: EffectKind, part: HandlerRole, cx: &mut Context<'_>) {
     match effect {
         EffectKind::Disk(state) => cx.persist(part.disk(), &&*state),
         EffectKind::Send { to, label, message } => {
@@ -180,7 +180,7 @@ fn carry_out(effect: EffectKind, part: Part, cx: &mut Context<'_>) {
     }
 }
 
-impl Program for Guest {
+impl Program for SandboxNode {
     fn start(&mut self, cx: &mut Context<'_>) {
         self.state = stored(DISK, cx);
         self.disk = self.state.clone();
@@ -239,7 +239,7 @@ impl Program for Guest {
 
 /// Human-readable formats show the fields of the learner's `Node`. Binary formats, used by digests and
 /// searches, contain the raw state or a marker that the handler failed.
-impl Serialize for Guest {
+impl Serialize for SandboxNode {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match serializer.is_human_readable() {
             true => {

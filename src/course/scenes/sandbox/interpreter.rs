@@ -4,7 +4,7 @@
 use std::cell::RefCell;
 use std::sync::OnceLock;
 
-use lightcone_exercises::Mistake;
+use lightcone_exercises::SourceError;
 use lightcone_exercises::sandbox::{Bytes, Call, Failure, Outcome, Reply, Request};
 use lightcone_words::translated;
 
@@ -35,7 +35,7 @@ pub(super) fn ask(text: &str, request: &Request) -> Reply {
     }
     installed.and_then(|answer| Reply::from_bytes(&answer(text, &request.to_bytes()))).unwrap_or_else(|| {
         let what = translated!("sandbox.no-interpreter").to_owned();
-        let mistake = Mistake { line: 0, column: 0, what, help: String::new() };
+        let mistake = SourceError { line: 0, column: 0, what, help: String::new() };
         Reply::Refused(Failure { mistake, is_panic: false })
     })
 }

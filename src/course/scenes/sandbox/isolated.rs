@@ -7,7 +7,7 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::IsolatedNode;
 use lightcone_exercises::sandbox::{Call, NodeView};
 
-use super::guest::Guest;
+use super::guest::SandboxNode;
 use super::interpreter::outcome;
 
 /// Which of a program's checks to run.
@@ -26,17 +26,17 @@ pub(crate) enum Check {
 
 /// Returns the source line at which the node's last handler had an arithmetic overflow, if it did.
 pub(crate) fn overflow(node: &IsolatedNode) -> Option<u32> {
-    node.program::<Guest>()?.last.as_ref()?.overflow()
+    node.program::<SandboxNode>()?.last.as_ref()?.overflow()
 }
 
 /// Returns whether `check` fails on `nodes`, all of which must be running.
 pub(crate) fn fails(nodes: &[Arc<IsolatedNode>], check: Check) -> bool {
-    let guests: Vec<&Guest> = nodes.iter().filter_map(|node| node.program()).collect();
+    let guests: Vec<&SandboxNode> = nodes.iter().filter_map(|node| node.program()).collect();
     let Some(source) = guests.first().map(|guest| &guest.source) else { return false };
     if guests.iter().any(|guest| guest.last.as_ref().is_some_and(|call| call.failure.is_some())) {
         return true;
     }
-    let view = |(node, guest): (u16, &&Guest)| {
+    let view = |(node, guest): (u16, &&SandboxNode)| {
         let is_up = check != Check::Crashed(NodeId(node));
         NodeView {
             state: if is_up { guest.state.clone() } else { guest.disk.clone() },

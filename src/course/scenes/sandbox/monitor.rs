@@ -2,11 +2,11 @@
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Halt, Monitor, Observed};
-use lightcone_exercises::Mistake;
+use lightcone_exercises::SourceError;
 use lightcone_exercises::sandbox::{Bytes, Call, NodeView, Reply, Request};
 use lightcone_words::{say, translate};
 
-use super::guest::{DISK, Guest, MS};
+use super::guest::{DISK, SandboxNode, MS};
 use super::interpreter::{ask, outcome};
 use super::source::Source;
 
@@ -41,7 +41,7 @@ impl Source {
     /// Checks whether the run must halt, with the event and step limits multiplied by `scale`. Returns the
     /// reason, and whether it is an exceeded limit.
     pub(super) fn check_within(&self, scale: u8, run: &mut Observed<'_>) -> Option<(Halt, bool)> {
-        let call = run.node.and_then(|node| run.program::<Guest>(node)?.last.as_ref());
+        let call = run.node.and_then(|node| run.program::<SandboxNode>(node)?.last.as_ref());
         // The step count and first line of the function that took the most steps in this turn.
         let mut slowest = (0, 0);
         if let Some(call) = call {
@@ -82,7 +82,7 @@ impl Source {
     fn views(&self, run: &Observed<'_>) -> Option<Vec<NodeView>> {
         let (mut views, sides) = (Vec::with_capacity(self.nodes.len()), self.sides(&mut run.treason()));
         for node in NodeId::first(self.nodes.len()) {
-            let guest = run.program::<Guest>(node);
+            let guest = run.program::<SandboxNode>(node);
             let state = match guest {
                 Some(guest) => guest.last.as_ref().map(|_| guest.state.clone())?,
                 None => Bytes::new(&run.disk::<Vec<u8>>(node, DISK).unwrap_or_default()),
@@ -101,7 +101,7 @@ impl Source {
 
 /// Converts a program error into a reason to halt the run. The label is not translated, because it is part of
 /// the trace.
-fn halt(claim: &'static str, Mistake { line, what, help, .. }: &Mistake) -> Halt {
+fn halt(claim: &'static str, SourceError { line, what, help, .. }: &SourceError) -> Halt {
     let label = if *line > 0 { format!("line {line}: {what}") } else { what.clone() };
     let what = translate(what).trim_end_matches('.');
     let mut sentence = match line {
@@ -115,5 +115,5 @@ fn halt(claim: &'static str, Mistake { line, what, help, .. }: &Mistake) -> Halt
 }
 
 fn bound(line: u32, what: &str, help: &str) -> Halt {
-    halt(HANDLERS, &Mistake { line, column: 1, what: what.to_owned(), help: help.to_owned() })
+    halt(HANDLERS, &SourceError { line, column: 1, what: what.to_owned(), help: help.to_owned() })
 }

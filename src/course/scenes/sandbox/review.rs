@@ -1,7 +1,7 @@
 //! Finds what a valid program leaves unchecked, so that an unchecked claim is not reported as holding.
 
 use lightcone_engine::base::Sort;
-use lightcone_exercises::Mistake;
+use lightcone_exercises::SourceError;
 use lightcone_exercises::sandbox::{Entry, Reply, Request};
 use lightcone_words::translated;
 
@@ -15,9 +15,9 @@ use crate::scenes::RunSpec;
 #[non_exhaustive]
 pub struct Review {
     /// Warnings about header comments and code that have no effect on the run, sorted by line.
-    pub warnings: Vec<Mistake>,
+    pub warnings: Vec<SourceError>,
     /// An error for each of the program's `#[test]` functions that fails.
-    pub failed_tests: Vec<Mistake>,
+    pub failed_tests: Vec<SourceError>,
     /// Whether the program has neither a reachable assertion nor a workload to check it.
     pub lacks_assertion: bool,
     /// The IDs of the claims whose check function is missing or contains no assertion.
@@ -56,8 +56,8 @@ impl Review {
     }
 
     /// Returns a warning if the program has no assertions.
-    pub fn missing_assertion(&self) -> Option<Mistake> {
-        self.lacks_assertion.then(|| Mistake {
+    pub fn missing_assertion(&self) -> Option<SourceError> {
+        self.lacks_assertion.then(|| SourceError {
             line: 0,
             column: 0,
             what: translated!("sandbox.no-assertion").to_owned(),

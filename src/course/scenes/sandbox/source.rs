@@ -2,7 +2,7 @@
 
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::Link;
-use lightcone_exercises::Mistake;
+use lightcone_exercises::SourceError;
 use lightcone_exercises::sandbox::{MAX_TEXT, own_part};
 use lightcone_words::{say, translate, translated};
 
@@ -60,11 +60,11 @@ pub(crate) struct Source {
     /// The header lines that were applied, as `(key, value)` pairs.
     pub(super) header: Vec<(String, String)>,
     /// Warnings about comments that look like header lines but are ignored.
-    pub(super) warnings: Vec<Mistake>,
+    pub(super) warnings: Vec<SourceError>,
 }
 
 impl Source {
-    pub(crate) fn read(text: &str) -> Result<Self, Mistake> {
+    pub(crate) fn read(text: &str) -> Result<Self, SourceError> {
         let text = own_part(text.trim_start_matches('\u{feff}'));
         if text.len() > MAX_TEXT {
             let what = say!("sandbox.too-long", bytes = text.len(), most = MAX_TEXT);
@@ -99,7 +99,7 @@ impl Source {
             .or_else(|first| defaults.with_header(&lines, false).map_err(|_| first))
     }
 
-    fn with_header(mut self, lines: &[Line<'_>], takes_lenient_nodes: bool) -> Result<Self, Mistake> {
+    fn with_header(mut self, lines: &[Line<'_>], takes_lenient_nodes: bool) -> Result<Self, SourceError> {
         // Apply `nodes` first, because other lines refer to the node names.
         let (nodes, others): (Vec<&Line<'_>>, Vec<_>) = lines.iter().partition(|line| line.key == "nodes");
         for line @ &Line { number, key, value, form } in nodes.into_iter().chain(others) {
@@ -198,8 +198,8 @@ impl Source {
     }
 }
 
-fn mistake(line: u32, what: String, help: &str) -> Mistake {
-    Mistake { line, column: 1, what, help: help.to_owned() }
+fn mistake(line: u32, what: String, help: &str) -> SourceError {
+    SourceError { line, column: 1, what, help: help.to_owned() }
 }
 
 fn items(value: &str) -> Vec<&str> {

@@ -6,8 +6,8 @@
 //! 2021).
 
 use lightcone_engine::base::{Duration, NodeId, TrueTime};
-use lightcone_engine::sim::{Act, Action, Disruption, Face, Planned, Tape};
-use lightcone_exercises::Mistake;
+use lightcone_engine::sim::{Act, Action, PlannedFaultKind, Face, PlannedFault, Tape};
+use lightcone_exercises::SourceError;
 use lightcone_words::{say, translated};
 
 use super::header::Line;
@@ -31,7 +31,7 @@ pub(crate) struct Traitors {
 /// The Byzantine nodes at one point in time, and which of their two program instances each honest node talks
 /// to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Sides {
+pub(crate) struct ByzantineConfig {
     traitors: [Option<NodeId>; MAX_NODES],
     talks: [[bool; 2]; MAX_NODES],
 }
@@ -52,9 +52,9 @@ impl Traitors {
 }
 
 /// Returns an error if the header declares both Byzantine nodes and a workload.
-pub(super) fn refusal(source: &Source, lines: &[Line<'_>]) -> Option<Mistake> {
+pub(super) fn refusal(source: &Source, lines: &[Line<'_>]) -> Option<SourceError> {
     let has_both = source.traitors.is_some() && source.workload.is_some();
-    Some(Mistake {
+    Some(SourceError {
         line: lines.iter().find(|line| has_both && line.key == "traitors")?.number,
         column: 1,
         what: translated!("sandbox.traitors.workload").to_owned(),
@@ -65,20 +65,20 @@ pub(super) fn refusal(source: &Source, lines: &[Line<'_>]) -> Option<Mistake> {
 impl Source {
     /// Returns the Byzantine configuration after applying the active `plans`, or `None` if the program has no
     /// Byzantine nodes.
-    pub(crate) fn sides(&self, plans: &mut dyn Iterator<Item = &Disruption>) -> Option<Sides> {
+    pub(crate) fn sides(&self, plans: &mut dyn Iterator<Item = &PlannedFaultKind>) -> Option<ByzantineConfig> {
         let plain = &self.traitors.as_ref()?.nodes;
-        let mut sides = Sides {
+        let mut sides = ByzantineConfig {
             traitors: std::array::from_fn(|nth| plain.get(nth).copied()),
             talks: std::array::from_fn(|node| [node % 2 == 0, node % 2 == 1]),
         };
         for plan in plans {
             match *plan {
-                Disruption::Traitor { nth, node }
+                PlannedFaultKind::Traitor { nth, node }
                     if usize::from(nth) < plain.len() && !sides.is_traitor(node) =>
                 {
                     sides.traitors[usize::from(nth)] = Some(node);
                 }
-                Disruption::Faces { node, first, second } if node.index() < MAX_NODES => {
+                PlannedFaultKind::Faces { node, first, second } if node.index() < MAX_NODES => {
                     sides.talks[node.index()] = [first, second];
                 }
                 _ => {}
@@ -88,7 +88,7 @@ impl Source {
     }
 }
 
-impl Sides {
+impl ByzantineConfig {
     pub(crate) fn is_traitor(&self, node: NodeId) -> bool {
         self.traitors.contains(&Some(node))
     }
@@ -119,9 +119,9 @@ pub fn faces_in_words(faces: [bool; 2]) -> &'static str {
 
 /// Returns `tape` with the Byzantine faults in `plans` prepended. Each lasts from its start time to the end
 /// of the run.
-pub(crate) fn with_treason(plans: Vec<(TrueTime, Disruption)>, tape: &Tape) -> Tape {
+pub(crate) fn with_treason(plans: Vec<(TrueTime, PlannedFaultKind)>, tape: &Tape) -> Tape {
     let until = TrueTime::ZERO + FOR_EVER;
-    let action = |(from, fault)| Action { after_turn: 0, act: Act::Plan(Planned { from, until, fault }) };
+    let action = |(from, fault)| Action { after_turn: 0, act: Act::Plan(PlannedFault { from, until, fault }) };
     let actions = plans.into_iter().map(action).chain(tape.actions().iter().cloned());
     Tape::new(actions.collect()).expect("no action comes before turn 0")
 }
@@ -133,8 +133,8 @@ pub(crate) fn treason_for(run: &RunSpec) -> Tape {
     let nodes = source.traitors.as_ref().map_or(0, |_| source.nodes.len());
     let mut actions = run.tape.treason().actions().to_vec();
     actions.retain(|action| match action.act {
-        Act::Plan(Planned {
-            fault: Disruption::Traitor { node, .. } | Disruption::Faces { node, .. },
+        Act::Plan(PlannedFault {
+            fault: PlannedFaultKind::Traitor { node, .. } | PlannedFaultKind::Faces { node, .. },
             ..
         }) => node.index() < nodes,
         _ => false,

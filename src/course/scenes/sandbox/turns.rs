@@ -9,11 +9,11 @@ use std::collections::BTreeMap;
 
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::{Engine, EventKind, Face, Trace};
-use lightcone_exercises::Mistake;
+use lightcone_exercises::SourceError;
 pub use lightcone_exercises::sandbox::{Lines, Skipped};
 use lightcone_exercises::sandbox::{Reply, Request};
 
-use super::guest::Guest;
+use super::guest::SandboxNode;
 use super::interpreter::{Exchange, ask};
 use super::story::replay::{Replay, Step};
 pub use details::{Details, Field, Input, Output, OutputKind};
@@ -29,7 +29,7 @@ pub struct Turns {
     /// The failed call to the program's `always` or `at_end` check, if any.
     check: Option<Exchange>,
     /// The error that halted the run, if any.
-    halt: Option<Mistake>,
+    halt: Option<SourceError>,
     turn_of: BTreeMap<EventId, usize>,
     /// The number of nodes in the trace.
     lanes: usize,
@@ -109,7 +109,7 @@ impl Turns {
     /// Replays a run up to its current position to collect its turns. The list is empty unless it is a
     /// sandbox run.
     pub fn of(run: &Engine) -> Self {
-        if run.setup().nodes.is_empty() || !(run.setup().spawn)(NodeId(0)).as_any().is::<Guest>() {
+        if run.setup().nodes.is_empty() || !(run.setup().spawn)(NodeId(0)).as_any().is::<SandboxNode>() {
             return Self::default();
         }
         let end = run.trace().events().next_back().unwrap_or(EventId(0));

@@ -27,12 +27,12 @@ use lightcone_exercises::workload::{APIS, Api};
 use lightcone_words::{say, translate};
 
 use super::fault_names;
-use super::guest::Guest;
+use super::guest::SandboxNode;
 use super::source::{CRASH_STOP, PARTITIONS, Source};
 use crate::scenes::{Dials, RunSpec, Stage};
 use client::Client;
 use referee::Referee;
-use timetable::{Kind, Timetable};
+use timetable::{Kind, WorkloadPlan};
 
 /// The one-way latency between two server nodes.
 pub(crate) const DELAY: Duration = Duration::millis(20);
@@ -65,7 +65,7 @@ pub struct Workload {
     pub clients: usize,
     api: &'static Api,
     pub(crate) rule: Rule,
-    pub(crate) owed: Owed,
+    pub(crate) owed: Liveness,
     says: &'static str,
 }
 
@@ -82,7 +82,7 @@ pub(crate) enum Rule {
 
 /// A workload's liveness requirement, which determines the calls that must be answered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Owed {
+pub(crate) enum Liveness {
     /// Every call must be answered soon after the faults end. Clients retry their calls, and their links are
     /// subject to faults too.
     All,
@@ -94,18 +94,18 @@ pub(crate) enum Owed {
 
 /// All workloads, from the easiest to the hardest.
 pub static WORKLOADS: [Workload; 7] = [
-    Workload::new(&APIS[0], 100, Rule::Once, Owed::All, say!("workload.once")),
-    Workload::new(&APIS[1], 100, Rule::Ids, Owed::Local, say!("workload.ids")),
-    Workload::new(&APIS[2], 200, Rule::Broadcast, Owed::Local, say!("workload.broadcast")),
-    Workload::new(&APIS[3], 200, Rule::Counter, Owed::Local, say!("workload.counter")),
-    Workload::new(&APIS[4], 200, Rule::Chat, Owed::Local, say!("workload.chat")),
-    Workload::new(&APIS[5], 400, Rule::Linearizable, Owed::Majority, say!("workload.register")),
-    Workload::new(&APIS[6], 500, Rule::Linearizable, Owed::Majority, say!("workload.cas")),
+    Workload::new(&APIS[0], 100, Rule::Once, Liveness::All, say!("workload.once")),
+    Workload::new(&APIS[1], 100, Rule::Ids, Liveness::Local, say!("workload.ids")),
+    Workload::new(&APIS[2], 200, Rule::Broadcast, Liveness::Local, say!("workload.broadcast")),
+    Workload::new(&APIS[3], 200, Rule::Counter, Liveness::Local, say!("workload.counter")),
+    Workload::new(&APIS[4], 200, Rule::Chat, Liveness::Local, say!("workload.chat")),
+    Workload::new(&APIS[5], 400, Rule::Linearizable, Liveness::Majority, say!("workload.register")),
+    Workload::new(&APIS[6], 500, Rule::Linearizable, Liveness::Majority, say!("workload.cas")),
 ];
 
 impl Workload {
-    const fn new(api: &'static Api, basic_runs: u64, rule: Rule, owed: Owed, says: &'static str) -> Self {
-        let nodes = if matches!(owed, Owed::All) { 1 } else { api.clients };
+    const fn new(api: &'static Api, basic_runs: u64, rule: Rule, owed: Liveness, says: &'static str) -> Self {
+        let nodes = if matches!(owed, Liveness::All) { 1 } else { api.clients };
         Self {
             name: api.name,
             seed: super::SEED,
@@ -137,10 +137,10 @@ impl Workload {
     /// Describes the workload's liveness requirement in one sentence.
     pub fn owed(&self) -> &'static str {
         translate(match self.owed {
-            Owed::All => say!("workload.owed.all"),
-            Owed::Local if self.is_gossip() => say!("workload.owed.gossip"),
-            Owed::Local => say!("workload.owed.local"),
-            Owed::Majority => say!("workload.owed.majority"),
+            Liveness::All => say!("workload.owed.all"),
+            Liveness::Local if self.is_gossip() => say!("workload.owed.gossip"),
+            Liveness::Local => say!("workload.owed.local"),
+            Liveness::Majority => say!("workload.owed.majority"),
         })
     }
 
@@ -219,12 +219,12 @@ impl Source {
 
 /// Builds the initial configuration for a program with a workload.
 pub(super) fn stage(source: Arc<Source>, workload: &'static Workload, dials: Dials<'_>) -> Stage {
-    let timetable = Arc::new(Timetable::new(&source, workload, dials.settings));
+    let timetable = Arc::new(WorkloadPlan::new(&source, workload, dials.settings));
     let servers = source.nodes.iter().map(|name| NodeSpec::new(name, Role::Server));
     let clients = CLIENTS[..workload.clients].iter().map(|name| NodeSpec::new(*name, Role::Client));
     let mut script = Script::default();
     script.verbatim().monitor(Arc::new(Referee::new(Arc::clone(&source), Arc::clone(&timetable))));
-    if workload.owed != Owed::All {
+    if workload.owed != Liveness::All {
         script.exempt_from(NodeId(workload.nodes as u16));
     }
     if source.is_fifo {
@@ -242,7 +242,7 @@ pub(super) fn stage(source: Arc<Source>, workload: &'static Workload, dials: Dia
         limits: Limits::default(),
         spawn: Arc::new(move |node| match node.index().checked_sub(workload.nodes) {
             Some(place) => Box::new(Client::new(Arc::clone(&timetable), place)),
-            None => Box::new(Guest::new(Arc::clone(&source))),
+            None => Box::new(SandboxNode::new(Arc::clone(&source))),
         }),
     }
 }
@@ -258,7 +258,7 @@ fn topology(workload: &Workload) -> Topology {
     };
     topology.places = outer[..workload.nodes].iter().map(inner).chain(outer.iter().copied()).collect();
     topology.is_direct = true;
-    let delay = if workload.owed == Owed::All { DELAY } else { CLIENT_DELAY };
+    let delay = if workload.owed == Liveness::All { DELAY } else { CLIENT_DELAY };
     for client in workload.client_ids() {
         NodeId::first(workload.nodes).for_each(|node| topology.join(node, client, delay));
     }

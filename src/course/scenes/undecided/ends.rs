@@ -23,7 +23,7 @@ struct State {
 
 /// The decisions that a vote can still reach.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Ends {
+pub(super) struct PossibleDecisions {
     /// Whether some delivery order leads to the decision 0, and whether some leads to 1.
     pub(super) open: [bool; 2],
     /// The number of states visited.
@@ -37,7 +37,7 @@ pub(super) struct Ends {
 const MAX_STATES: usize = 20_000;
 
 /// Returns the decisions that a run can still reach, assuming no further crashes or losses.
-pub(super) fn ends(engine: &Engine) -> Ends {
+pub(super) fn ends(engine: &Engine) -> PossibleDecisions {
     let nodes = NodeId::first(engine.setup().nodes.len());
     let nodes = nodes.map(|node| engine.program::<Vote>(node).cloned()).collect();
     let trace = engine.trace();
@@ -49,11 +49,11 @@ pub(super) fn ends(engine: &Engine) -> Ends {
     search(State { nodes, words })
 }
 
-fn search(start: State) -> Ends {
+fn search(start: State) -> PossibleDecisions {
     // A node may already have enough messages, and only be waiting for its phase to end.
     let nodes = NodeId::first(start.nodes.len());
     let go_on = |states: Vec<State>, node| states.into_iter().flat_map(|it| it.after_tosses(node)).collect();
-    let (mut ends, mut seen) = (Ends::default(), BTreeSet::new());
+    let (mut ends, mut seen) = (PossibleDecisions::default(), BTreeSet::new());
     let mut open: VecDeque<State> = nodes.fold(vec![start], go_on).into();
     while ends.open != [true, true] && seen.len() < MAX_STATES {
         let Some(state) = open.pop_front() else { break };

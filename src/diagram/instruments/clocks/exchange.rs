@@ -9,7 +9,7 @@ use lightcone_engine::sim::{EventKind, Trace};
 use lightcone_words::say;
 
 use super::super::pen::Pen;
-use super::super::{Direction, Effect, Handle, Input, Instrument, Rect, Twin};
+use super::super::{Direction, Effect, Handle, Input, Instrument, Rect, TextTable};
 use super::marks::draw_flight;
 use super::ruler::{Ruler, Scale, boxed, dot, remark, round_up, signed};
 use super::settings::{self, MILLISECOND, Settings};
@@ -332,14 +332,14 @@ impl<'a> Exchange<'a> {
         all.into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
 
-    fn twin(&self) -> Twin {
+    fn twin(&self) -> TextTable {
         let name = |nth: usize| self.input.trace().shown_name(self.ruler(nth).node).to_owned();
         let row =
             |nth: usize| Some(vec![NAMES[nth].to_owned(), name(nth), self.scale.written(self.stamp(nth)?)]);
         let guess = self.limits().and(self.guess());
         let guess = guess.map(|guess| vec![say!("clocks.guess", node = name(0)), name(0), signed(guess)]);
         let head = [say!("clocks.head.event"), say!("clocks.head.node"), say!("clocks.head.stamp")];
-        Twin { head: head.map(str::to_owned).to_vec(), rows: (0..4).filter_map(row).chain(guess).collect() }
+        TextTable { head: head.map(str::to_owned).to_vec(), rows: (0..4).filter_map(row).chain(guess).collect() }
     }
 }
 

@@ -5,7 +5,7 @@ use lightcone_engine::base::{EventId, MessageId, NodeId};
 use lightcone_words::say;
 
 use super::super::pen::Pen;
-use super::super::{Handle, Input, Instrument, Rect, Twin};
+use super::super::{Handle, Input, Instrument, Rect, TextTable};
 use super::marks::{self, Mark, Outcome};
 use super::ruler::{NAME_LIFT, Ruler, Scale, boxed, brace, dot, remark, signed};
 use super::settings::Settings;
@@ -349,7 +349,7 @@ impl<'a> Lanes<'a> {
         all.chain(result).collect::<Vec<_>>().join(" ")
     }
 
-    fn twin(&self) -> Twin {
+    fn twin(&self) -> TextTable {
         let (scale, mut rows) = (&self.scale, Vec::new());
         for (lane, ruler) in self.rulers.iter().enumerate() {
             let error = (!self.input.is_asking).then(|| grips::error_text(ruler, scale, self.instant(lane)));
@@ -381,6 +381,6 @@ impl<'a> Lanes<'a> {
             say!("clocks.head.stamp"),
             say!("clocks.head.outcome"),
         ];
-        Twin { head: head.map(str::to_owned).to_vec(), rows }
+        TextTable { head: head.map(str::to_owned).to_vec(), rows }
     }
 }

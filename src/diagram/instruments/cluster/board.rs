@@ -6,7 +6,7 @@ use lightcone_engine::sim::{Icon, Item, NodeCard, SpanKind, Widget};
 use lightcone_words::{say, translate};
 
 use crate::instruments::pen::Pen;
-use crate::instruments::{Action, Input, Instrument, Rect, Target, Twin};
+use crate::instruments::{Action, Input, Instrument, Rect, Target, TextTable};
 use crate::network::large::Pipe;
 use crate::network::{LinkState, wall, zigzag};
 use crate::shape::{Anchor, Font, Point, Style};
@@ -47,7 +47,7 @@ impl Paint {
 }
 
 /// A cluster picture under construction.
-pub(super) struct Board<'a> {
+pub(super) struct ClusterBuilder<'a> {
     pub input: &'a Input<'a>,
     pub pen: Pen,
     /// The centre of each node's disc, including hidden nodes.
@@ -65,7 +65,7 @@ pub(super) struct Board<'a> {
     pub rows: Vec<Vec<String>>,
 }
 
-impl<'a> Board<'a> {
+impl<'a> ClusterBuilder<'a> {
     pub(super) fn new(input: &'a Input<'a>, seats: Vec<Point>, radius: f64) -> Self {
         Self {
             input,
@@ -328,7 +328,7 @@ impl<'a> Board<'a> {
         Instrument {
             drawing: self.pen.finish(say!("instrument.cluster"), say!("protocol.description").to_owned()),
             targets: self.targets,
-            twin: Twin { head, rows: self.rows },
+            twin: TextTable { head, rows: self.rows },
             ..Instrument::default()
         }
     }

@@ -1,10 +1,10 @@
 //! Draws a message in the `cluster` instrument: its box, a direction arrow, and a badge once it is lost or
 //! has arrived.
 
-use super::board::{Board, ON_FILL};
+use super::board::{ClusterBuilder, ON_FILL};
 use crate::hit::Hit;
 use crate::instruments::Rect;
-use crate::network::large::{Cargo, Packing};
+use crate::network::large::{MessageStyle, MessageShape};
 use crate::shape::{Figure, Font, Point, Style};
 use crate::stage::chip::hollow;
 use crate::stage::icons::arc;
@@ -24,7 +24,7 @@ pub(super) enum State {
 
 #[derive(Clone)]
 pub(super) struct Chip {
-    pub cargo: Cargo,
+    pub cargo: MessageStyle,
     pub font: Font,
     pub state: State,
     /// Whether tapping drops or restores the message. If so, the page adds an icon at its top-left corner.
@@ -73,7 +73,7 @@ impl Chip {
         let (size, badge) = (self.font.size(), 2.0 * self.badge());
         let sign = if self.takes_tap { 16.0 } else { 0.0 };
         // A batch has a second box behind its first.
-        let more = if self.cargo.packing == Packing::Batch { 0.6 * size } else { 2.0 };
+        let more = if self.cargo.packing == MessageShape::Batch { 0.6 * size } else { 2.0 };
         [
             Rect::around(self.at, (extent.0 + more, extent.1 + more)),
             Rect::around(self.on_arrow(extent, (0.6, 0.0)), (0.9 * size, 0.9 * size)),
@@ -83,11 +83,11 @@ impl Chip {
     }
 
     /// Draws the message. A message without text is drawn as a heartbeat or a heartbeat reply.
-    pub(super) fn draw(&self, board: &mut Board<'_>, hit: Hit) {
+    pub(super) fn draw(&self, board: &mut ClusterBuilder<'_>, hit: Hit) {
         let (cargo, at, extent) = (&self.cargo, self.at, self.extent());
         if cargo.text.is_empty() {
             return match cargo.packing {
-                Packing::Reply => board.pen.circle(at, 0.13 * board.radius, hollow(cargo.tone)),
+                MessageShape::Reply => board.pen.circle(at, 0.13 * board.radius, hollow(cargo.tone)),
                 _ => heart(board, at),
             };
         }
@@ -105,13 +105,13 @@ impl Chip {
 }
 
 /// Draws the tick badge of a message that has arrived.
-fn tick(board: &mut Board<'_>, at: Point, radius: f64) {
+fn tick(board: &mut ClusterBuilder<'_>, at: Point, radius: f64) {
     let points = [(-0.5, 0.0), (-0.1, 0.4), (0.5, -0.35)].map(|(x, y)| at.moved(radius * x, radius * y));
     board.pen.circle(at, radius, Style::fill(Tone::Ink));
     board.pen.path(points.into(), Style::line(Tone::Panel, 0.25 * radius).round());
 }
 
-fn heart(board: &mut Board<'_>, at: Point) {
+fn heart(board: &mut ClusterBuilder<'_>, at: Point) {
     let size = 0.18 * board.radius;
     let lobes = [arc((-1.0, -0.7), (1.0, 1.0), 0.78, 2.0), arc((1.0, -0.7), (1.0, 1.0), 1.0, 2.22)];
     let outline = lobes.into_iter().flatten().chain([(0.0, 1.8)]).map(|(x, y)| at.moved(size * x, size * y));

@@ -11,10 +11,10 @@ use lightcone_engine::base::{NodeId, TrueTime};
 use lightcone_engine::sim::{EventKind, Icon, Item, NodeCard, NodeStatus};
 use lightcone_words::say;
 
-use super::board::{Board, GOOD, ON_FILL, Paint, WAITING};
+use super::board::{ClusterBuilder, GOOD, ON_FILL, Paint, WAITING};
 use super::traffic;
 use crate::instruments::{Input, Instrument, Rect};
-use crate::network::large::{Cargo, Packing};
+use crate::network::large::{MessageStyle, MessageShape};
 use crate::shape::{Point, Style};
 use crate::stage::icons::arc;
 use crate::theme::{Colour, Tone};
@@ -77,7 +77,7 @@ pub(super) fn draw(input: &Input<'_>, coordinator: NodeId) -> Instrument {
         let share = start.map_or(0.0, |start| input.now().since(start).0 as f64 / MOVE);
         if is_settled { 1.0 } else { share.min(1.0) }
     };
-    let mut board = Board::new(input, vec![orbit.middle; members.len() + absent.len() + 1], radius);
+    let mut board = ClusterBuilder::new(input, vec![orbit.middle; members.len() + absent.len() + 1], radius);
     board.amid = vec![coordinator];
     let mut collisions = Vec::new();
     for (nth, node) in members.iter().enumerate() {
@@ -144,7 +144,7 @@ pub(super) fn draw(input: &Input<'_>, coordinator: NodeId) -> Instrument {
 
 /// Draws the arrow from one orbit position to the next: dashed while undecided, green after a commit, and
 /// omitted after an abort.
-fn route(board: &mut Board<'_>, orbit: &Orbit, place: f64, commits: Option<bool>) {
+fn route(board: &mut ClusterBuilder<'_>, orbit: &Orbit, place: f64, commits: Option<bool>) {
     let style = match commits {
         Some(false) => return,
         Some(true) => Style::line(GOOD, 0.08 * board.radius),
@@ -160,18 +160,18 @@ fn tone(value: &Item) -> Tone {
     if value.colour == Some(1) { GOOD } else { ABORT }
 }
 
-fn look(label: &str, chip: &Item) -> Cargo {
+fn look(label: &str, chip: &Item) -> MessageStyle {
     let (own, question) = (tone(chip), Tone::Stage(Colour::Yellow));
     match label.split(' ').next().unwrap_or_default() {
-        "go" | "stay" => Cargo::plain(&chip.text, Packing::Chip, own),
-        "yes" | "no" => Cargo::plain(&chip.text, Packing::Reply, own),
+        "go" | "stay" => MessageStyle::plain(&chip.text, MessageShape::Chip, own),
+        "yes" | "no" => MessageStyle::plain(&chip.text, MessageShape::Reply, own),
         "keep:" | "you" if chip.text.contains(':') => {
-            Cargo::plain(say!("protocol.a-copy"), Packing::Batch, own)
+            MessageStyle::plain(say!("protocol.a-copy"), MessageShape::Batch, own)
         }
-        "kept" => Cargo::plain(say!("protocol.have-it"), Packing::Reply, GOOD),
-        "your" => Cargo::plain(say!("protocol.your-copy"), Packing::Chip, question),
-        _ if label.ends_with('?') => Cargo::plain(&chip.text, Packing::Chip, question),
-        _ => Cargo::plain(&chip.text, Packing::Reply, WAITING),
+        "kept" => MessageStyle::plain(say!("protocol.have-it"), MessageShape::Reply, GOOD),
+        "your" => MessageStyle::plain(say!("protocol.your-copy"), MessageShape::Chip, question),
+        _ if label.ends_with('?') => MessageStyle::plain(&chip.text, MessageShape::Chip, question),
+        _ => MessageStyle::plain(&chip.text, MessageShape::Reply, WAITING),
     }
 }
 
@@ -181,7 +181,7 @@ fn copy(item: &Item) -> String {
 }
 
 /// Draws the coordinator's votes and decision, and returns a text description of its state.
-fn hub(board: &mut Board<'_>, card: &NodeCard) -> Vec<String> {
+fn hub(board: &mut ClusterBuilder<'_>, card: &NodeCard) -> Vec<String> {
     let (node, mut states) = (card.node, Vec::new());
     if card.status != NodeStatus::Down {
         let (votes, total) = board.tally(node, VOTES);
@@ -202,7 +202,7 @@ fn hub(board: &mut Board<'_>, card: &NodeCard) -> Vec<String> {
 
 /// Draws a participant's state, with a padlock while it is in doubt, and returns a text description of that
 /// state.
-fn participant(board: &mut Board<'_>, card: &NodeCard) -> Vec<String> {
+fn participant(board: &mut ClusterBuilder<'_>, card: &NodeCard) -> Vec<String> {
     let node = card.node;
     let state = match decision(board.input, node) {
         Some((true, _)) => Some((say!("protocol.moves"), GOOD)),
@@ -227,7 +227,7 @@ fn participant(board: &mut Board<'_>, card: &NodeCard) -> Vec<String> {
     states
 }
 
-fn padlock(board: &mut Board<'_>, at: Point) {
+fn padlock(board: &mut ClusterBuilder<'_>, at: Point) {
     let size = 0.36 * board.radius;
     let shackle =
         arc((0.0, -0.7), (0.6, 1.0), 1.0, 2.0).into_iter().map(|(x, y)| at.moved(size * x, size * y));

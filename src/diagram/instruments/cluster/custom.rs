@@ -13,11 +13,11 @@ use lightcone_engine::sim::{EventKind, Item, NodeCard, NodeStatus};
 use lightcone_words::{say, translate};
 
 use self::layout::{Layout, Side};
-use super::board::{Board, LIAR, ON_FILL, Paint};
+use super::board::{ClusterBuilder, LIAR, ON_FILL, Paint};
 use super::traffic::{self, Flight};
 use crate::View;
 use crate::instruments::{Input, Instrument};
-use crate::network::large::{Cargo, Packing};
+use crate::network::large::{MessageStyle, MessageShape};
 use crate::shape::{Font, Style};
 use crate::stage::emblems;
 use crate::theme::{Colour, Tone};
@@ -100,7 +100,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     let seated = groups.concat();
     let lanes: Vec<NodeId> = input.nodes().into_iter().filter(|node| seated.contains(node)).collect();
     if lanes.is_empty() {
-        return Ok(Board::new(input, Vec::new(), 0.0).finish());
+        return Ok(ClusterBuilder::new(input, Vec::new(), 0.0).finish());
     }
     let view = View { lanes, ..input.view.clone() };
     let eyes = eyes(input)?;
@@ -115,7 +115,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     let has_landscape = input.spec.option("dawn").is_some();
     let layout =
         Layout::new(&groups, input.cards.len(), rows::count(input), (view.width, height), has_landscape);
-    let mut board = Board::new(input, layout.points.clone(), layout.radius);
+    let mut board = ClusterBuilder::new(input, layout.points.clone(), layout.radius);
     board.amid = view.lanes.clone();
     if has_landscape {
         landscape::draw(&mut board, height, named(input, "dawn").next().is_none());
@@ -163,9 +163,9 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     traffic::draw(&mut board, &flights, |label, chip| {
         let has = |option| listed(input, option).any(|own| own == label);
         let text = if has("hearts") { String::new() } else { font.cut(&chip.text, 0.45 * view.width) };
-        let packing = if has("replies") { Packing::Reply } else { Packing::Chip };
-        let plain = if packing == Packing::Reply { Tone::Ink } else { Tone::Lane };
-        Cargo::plain(&text, packing, tone(input, chip).unwrap_or(plain))
+        let packing = if has("replies") { MessageShape::Reply } else { MessageShape::Chip };
+        let plain = if packing == MessageShape::Reply { Tone::Ink } else { Tone::Lane };
+        MessageStyle::plain(&text, packing, tone(input, chip).unwrap_or(plain))
     });
     Ok(board.finish())
 }
@@ -179,7 +179,7 @@ fn eyes(input: &Input<'_>) -> Result<Option<NodeId>, String> {
 }
 
 /// Draws a node whose state the observer cannot see, as its name and a question mark.
-fn unknown(board: &mut Board<'_>, card: &NodeCard) {
+fn unknown(board: &mut ClusterBuilder<'_>, card: &NodeCard) {
     let (at, radius) = (board.beside(card.node, 0.0, 0.0), board.radius);
     board.pen.class("cluster-unknown");
     board.pen.circle(at, 1.1 * radius, Paint::Filled.styles(Tone::Lane).0.dashed(&[7.0, 5.0]));
@@ -241,7 +241,7 @@ fn harm<'a>(input: &Input<'a>, node: NodeId) -> Option<&'a str> {
 }
 
 /// Draws a node as its custom illustration, or else as a disc with an optional halo and failure starburst.
-fn disc(board: &mut Board<'_>, card: &NodeCard, icon: &str) {
+fn disc(board: &mut ClusterBuilder<'_>, card: &NodeCard, icon: &str) {
     let (input, at) = (board.input, board.beside(card.node, 0.0, 0.0));
     if let Some(name) = things::look(input, card) {
         return things::node(board, card, name);
@@ -262,7 +262,7 @@ fn disc(board: &mut Board<'_>, card: &NodeCard, icon: &str) {
 
 /// Draws a node's crown and the tag above it, which shows a failure, an outage or its latest event. Returns
 /// their text descriptions.
-fn remark(board: &mut Board<'_>, card: &NodeCard) -> Vec<String> {
+fn remark(board: &mut ClusterBuilder<'_>, card: &NodeCard) -> Vec<String> {
     let (input, node) = (board.input, card.node);
     let said = latest(input, node, "says").map(|event| Item::new(input.trace().spoken_label(event)));
     let tag = match (harm(input, node), card.status) {

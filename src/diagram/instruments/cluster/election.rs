@@ -5,7 +5,7 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{EventKind, NodeCard, NodeStatus, Note, NoteKind};
 use lightcone_words::say;
 
-use super::board::{Board, Paint, WAITING};
+use super::board::{ClusterBuilder, Paint, WAITING};
 use super::shelf::{is_whole, log};
 use crate::instruments::Input;
 use crate::shape::{Font, Point};
@@ -26,30 +26,30 @@ pub(super) fn led_term(input: &Input<'_>, node: NodeId) -> Option<u32> {
     reigns(input).find(|reign| reign.node == node && reign.to.is_none())?.number
 }
 
-pub(super) fn term(board: &Board<'_>, node: NodeId) -> Option<u32> {
+pub(super) fn term(board: &ClusterBuilder<'_>, node: NodeId) -> Option<u32> {
     board.value(node, "term")?.colour
 }
 
 /// Returns the role of a running server, which follows the term on its card.
-pub(super) fn role<'a>(board: &Board<'a>, card: &NodeCard) -> Option<&'a str> {
+pub(super) fn role<'a>(board: &ClusterBuilder<'a>, card: &NodeCard) -> Option<&'a str> {
     let term = board.value(card.node, "term").filter(|_| card.status == NodeStatus::Up)?;
     term.text.rsplit(' ').next()
 }
 
 /// Returns the number of votes that a server has counted, and the number of possible votes.
-pub(super) fn tally(board: &Board<'_>, node: NodeId) -> (usize, usize) {
+pub(super) fn tally(board: &ClusterBuilder<'_>, node: NodeId) -> (usize, usize) {
     board.tally(node, if board.input.row(node, "command").is_some() { "votes" } else { "quorum" })
 }
 
 /// Counts the replies with one of the given labels that a server has received in its current term.
-pub(super) fn answers(board: &Board<'_>, node: NodeId, labels: [&str; 2]) -> usize {
+pub(super) fn answers(board: &ClusterBuilder<'_>, node: NodeId, labels: [&str; 2]) -> usize {
     let (trace, term) = (board.input.trace(), term(board, node));
     let own = trace.events().filter(|&it| (trace.node(it), trace.kind(it)) == (node, EventKind::Receive));
     own.filter(|&it| trace.label_number(it) == term && labels.contains(&trace.label_word(it))).count()
 }
 
 /// Returns `(votes, total)` for a candidate, or for a new leader until the next write, link cut or crash.
-pub(super) fn votes(board: &Board<'_>, node: NodeId) -> Option<(usize, usize)> {
+pub(super) fn votes(board: &ClusterBuilder<'_>, node: NodeId) -> Option<(usize, usize)> {
     let (input, (count, total)) = (board.input, tally(board, node));
     if count == 0 || !board.shows("votes") {
         return None;
@@ -63,12 +63,12 @@ pub(super) fn votes(board: &Board<'_>, node: NodeId) -> Option<(usize, usize)> {
 }
 
 /// Returns whether the election for a server's current term has no winner yet.
-fn is_open(board: &Board<'_>, node: NodeId) -> bool {
+fn is_open(board: &ClusterBuilder<'_>, node: NodeId) -> bool {
     reigns(board.input).all(|reign| reign.number != term(board, node))
 }
 
 /// Returns the name of the candidate that a follower voted for, while that election has no winner.
-pub(super) fn choice<'a>(board: &Board<'a>, card: &NodeCard) -> Option<&'a str> {
+pub(super) fn choice<'a>(board: &ClusterBuilder<'a>, card: &NodeCard) -> Option<&'a str> {
     let is_shown = board.shows("votes") && role(board, card) == Some("follower") && is_open(board, card.node);
     board.value(card.node, "vote for").filter(|_| is_shown).map(|name| name.text.as_str())
 }
@@ -77,7 +77,7 @@ pub(super) fn choice<'a>(board: &Board<'a>, card: &NodeCard) -> Option<&'a str> 
 /// requests or grants in flight.
 ///
 /// When whole logs are shown, a tag there also reports two simultaneous leaders.
-pub(super) fn verdict(board: &mut Board<'_>, servers: &[&NodeCard]) {
+pub(super) fn verdict(board: &mut ClusterBuilder<'_>, servers: &[&NodeCard]) {
     let (input, trace) = (board.input, board.input.trace());
     let newest = servers.iter().filter_map(|card| term(board, card.node)).max();
     let runs = |card: &&&NodeCard| {

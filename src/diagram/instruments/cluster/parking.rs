@@ -4,7 +4,7 @@
 use lightcone_engine::base::NodeId;
 use lightcone_words::say;
 
-use super::board::Board;
+use super::board::ClusterBuilder;
 use super::chip::{Chip, State};
 use super::detour;
 use crate::instruments::Rect;
@@ -25,7 +25,7 @@ const COVERS: f64 = 40.0;
 
 /// The preferred position of a message chip, ignoring obstacles.
 #[derive(Clone, Copy)]
-pub(super) struct Wanted {
+pub(super) struct PreferredPosition {
     /// The distance from the sender, as a fraction of the link's length.
     pub share: f64,
     /// The distance above the link's centre line, in pixels.
@@ -33,7 +33,7 @@ pub(super) struct Wanted {
 }
 
 /// The occupied areas of a picture, used to position stationary message chips.
-pub(super) struct Parking {
+pub(super) struct ChipPlacer {
     /// The areas of text and chips, which must not be covered.
     taken: Vec<Rect>,
     /// The areas of chips that stopped part-way along a detour. Other detours ignore them, as they do while
@@ -48,8 +48,8 @@ pub(super) struct Parking {
     parked: Vec<((NodeId, NodeId), f64, f64)>,
 }
 
-impl Parking {
-    pub(super) fn new(board: &Board<'_>) -> Self {
+impl ChipPlacer {
+    pub(super) fn new(board: &ClusterBuilder<'_>) -> Self {
         let radius = board.radius;
         let mut avoided = Vec::from_iter(board.pen.boxes().filter(|it| it.height < 1.2 * radius));
         for card in board.cards() {
@@ -71,7 +71,7 @@ impl Parking {
     }
 
     /// Returns the areas that a chip on the link `pipe` must not cover.
-    pub(super) fn obstacles(&self, board: &Board<'_>, pipe: &Pipe) -> Vec<Rect> {
+    pub(super) fn obstacles(&self, board: &ClusterBuilder<'_>, pipe: &Pipe) -> Vec<Rect> {
         let others = board.cards().into_iter().filter(|it| ![pipe.nodes.0, pipe.nodes.1].contains(&it.node));
         let discs = others.flat_map(|it| detour::disc(board.beside(it.node, 0.0, 0.0), 1.08 * board.radius));
         discs.chain(self.taken.iter().copied()).collect()
@@ -91,10 +91,10 @@ impl Parking {
     /// fraction of the link.
     pub(super) fn park(
         &mut self,
-        board: &Board<'_>,
+        board: &ClusterBuilder<'_>,
         pipe: &Pipe,
         chip: &Chip,
-        wanted: Wanted,
+        wanted: PreferredPosition,
     ) -> (Chip, f64) {
         let (radius, obstacles) =
             (board.radius, [self.obstacles(board, pipe), self.stopped.clone()].concat());

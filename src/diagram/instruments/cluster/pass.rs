@@ -5,7 +5,7 @@ use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::SpanKind;
 use lightcone_words::say;
 
-use super::board::{Board, WAITING};
+use super::board::{ClusterBuilder, WAITING};
 use super::election::reigns;
 use crate::instruments::Rect;
 use crate::network::coasts;
@@ -17,7 +17,7 @@ use crate::words;
 const REACH: f64 = 28.0;
 
 /// Draws Antarctica as seen from above the pole.
-pub(super) fn ground(board: &mut Board<'_>) {
+pub(super) fn ground(board: &mut ClusterBuilder<'_>) {
     let view = board.input.view;
     let (middle, radius) =
         (Point::new(view.width / 2.0, view.height / 2.0), view.width.min(view.height) / 2.0);
@@ -36,7 +36,7 @@ pub(super) fn ground(board: &mut Board<'_>) {
 
 /// Returns the endpoints of a barrier across the ring of nodes, if a single partition splits the ring into
 /// two arcs.
-pub(super) fn divide(board: &Board<'_>) -> Option<(Point, Point)> {
+pub(super) fn divide(board: &ClusterBuilder<'_>) -> Option<(Point, Point)> {
     let mut lasting = board.input.trace().spans().filter(|span| span.to.is_none());
     let (span, count) = (lasting.next()?, board.seats.len());
     let is_inside = |nth: usize| span.nodes.contains(&NodeId((nth % count) as u16));
@@ -52,7 +52,7 @@ pub(super) fn divide(board: &Board<'_>) -> Option<(Point, Point)> {
 
 /// Draws a countdown bar for the satellite pass. The bar turns red if the pass ends before a new leader has
 /// taken over.
-pub(super) fn window(board: &mut Board<'_>, end: Duration) {
+pub(super) fn window(board: &mut ClusterBuilder<'_>, end: Duration) {
     let (input, font) = (board.input, board.font());
     let left = end.0.saturating_sub(input.now().0);
     let cut = input.trace().spans().next().map(|span| span.from);

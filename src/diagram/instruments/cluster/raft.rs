@@ -4,13 +4,13 @@ use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{EntryState, Item, NodeCard, NodeStatus, NoteKind};
 use lightcone_words::say;
 
-use super::board::{Board, GOOD, Paint, WAITING};
+use super::board::{ClusterBuilder, GOOD, Paint, WAITING};
 use super::election::{self, ASKS, GRANTS, REFUSES, led_term, reigns};
-use super::seats::{Seats, Side};
+use super::seats::{RaftLayout, Side};
 use super::shelf::{self, is_whole, is_write, log};
 use super::{pass, traffic};
 use crate::instruments::{Input, Instrument};
-use crate::network::large::{Cargo, Packing};
+use crate::network::large::{MessageStyle, MessageShape};
 use crate::network::{wall, zigzag};
 use crate::shape::Point;
 use crate::stage::widgets;
@@ -31,8 +31,8 @@ pub(super) fn draw(input: &Input<'_>, count: usize, pass_ends: Option<Duration>)
     let has_logs = input.row(NodeId(0), "log").is_some();
     // Three servers without logs use the ring layout, so that they keep their sides when servers are added.
     let is_bare_trio = count == 3 && !has_logs;
-    let seats = Seats::new(count, clients, room, is_whole(input) || is_bare_trio);
-    let mut board = Board::new(input, seats.points.clone(), seats.radius);
+    let seats = RaftLayout::new(count, clients, room, is_whole(input) || is_bare_trio);
+    let mut board = ClusterBuilder::new(input, seats.points.clone(), seats.radius);
     board.is_ring = seats.is_ring;
     if let Some(end) = pass_ends {
         pass::ground(&mut board);
@@ -88,7 +88,7 @@ pub(super) fn draw(input: &Input<'_>, count: usize, pass_ends: Option<Duration>)
     // Draw dots first, so that they pass beneath the chips.
     flights.sort_by_key(|it| !(are_dots && is_refusal(label(it))));
     traffic::draw(&mut board, &flights, |label, chip| match chip.text.as_str() {
-        _ if are_dots && is_refusal(label) => Cargo::plain("", Packing::Reply, Tone::Ink),
+        _ if are_dots && is_refusal(label) => MessageStyle::plain("", MessageShape::Reply, Tone::Ink),
         // No-op entries before the first write are shown as heartbeats.
         "no-op" if !has_writes && !is_whole(input) => look(label, &Item::new("heartbeat"), seats.is_ring),
         _ => look(label, chip, seats.is_ring),
@@ -99,10 +99,10 @@ pub(super) fn draw(input: &Input<'_>, count: usize, pass_ends: Option<Duration>)
     board.finish()
 }
 
-fn look(label: &str, chip: &Item, is_brief: bool) -> Cargo {
+fn look(label: &str, chip: &Item, is_brief: bool) -> MessageStyle {
     let (question, own) = (Tone::Stage(Colour::Yellow), widgets::tone(chip));
-    let request = |text: &str, tone| Cargo::plain(text, Packing::Chip, tone);
-    let reply = |text: &str, tone| Cargo::plain(text, Packing::Reply, tone);
+    let request = |text: &str, tone| MessageStyle::plain(text, MessageShape::Chip, tone);
+    let reply = |text: &str, tone| MessageStyle::plain(text, MessageShape::Reply, tone);
     match label {
         _ if ASKS.contains(&label) && is_brief => request(say!("protocol.vote"), question),
         _ if ASKS.contains(&label) => request(say!("protocol.vote-for-me"), question),
@@ -128,7 +128,7 @@ fn contact(input: &Input<'_>, client: NodeId) -> Option<NodeId> {
 
 /// Draws a server and returns a text description of its state. A server shown without peers gets no crown or
 /// votes.
-fn server(board: &mut Board<'_>, card: &NodeCard, has_peers: bool, side: Side) -> Vec<String> {
+fn server(board: &mut ClusterBuilder<'_>, card: &NodeCard, has_peers: bool, side: Side) -> Vec<String> {
     let (node, led) = (card.node, led_term(board.input, card.node));
     let term = election::term(board, node).filter(|_| board.shows("term"));
     let role = match (card.status, election::role(board, card)) {
@@ -164,7 +164,7 @@ fn server(board: &mut Board<'_>, card: &NodeCard, has_peers: bool, side: Side) -
 }
 
 /// Draws a client with the outcome of its last write.
-fn client(board: &mut Board<'_>, card: &NodeCard) {
+fn client(board: &mut ClusterBuilder<'_>, card: &NodeCard) {
     let (input, node) = (board.input, card.node);
     let write = input.trace().notes().rfind(|note| note.node == node && note.kind == NoteKind::Write);
     let fate = write.map(|write| {
@@ -194,7 +194,7 @@ fn client(board: &mut Board<'_>, card: &NodeCard) {
 }
 
 /// Draws a row of all leaders so far, or of the most recent ones that fit.
-fn leaders(board: &mut Board<'_>) {
+fn leaders(board: &mut ClusterBuilder<'_>) {
     let (input, font) = (board.input, board.small());
     let (all, pitch): (Vec<_>, _) = (reigns(input).collect(), 4.4 * font.size());
     let (title, y) = (say!("protocol.leaders"), input.view.height - LEADERS / 2.0);

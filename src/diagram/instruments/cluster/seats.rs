@@ -18,7 +18,7 @@ pub(super) enum Side {
     Below,
 }
 
-pub(super) struct Seats {
+pub(super) struct RaftLayout {
     /// The centres of the servers, followed by those of the clients.
     pub points: Vec<Point>,
     pub radius: f64,
@@ -29,7 +29,7 @@ pub(super) struct Seats {
     pub is_ring: bool,
 }
 
-impl Seats {
+impl RaftLayout {
     pub(super) fn new(servers: usize, clients: usize, (width, height): (f64, f64), is_whole: bool) -> Self {
         let mut seats = match servers {
             3 if !is_whole && is_wide(width, height) => Self::wide(clients, width, height),

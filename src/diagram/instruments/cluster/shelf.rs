@@ -5,9 +5,9 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{EntryState, LogEntry, NodeCard, NodeStatus, Widget};
 use lightcone_words::say;
 
-use super::board::{Board, GOOD, Paint, WAITING};
+use super::board::{ClusterBuilder, GOOD, Paint, WAITING};
 use super::election::{self, led_term, reigns};
-use super::seats::{GAP, Seats, Side};
+use super::seats::{GAP, RaftLayout, Side};
 use crate::instruments::{Input, Rect, commits};
 use crate::shape::{Font, Point, Style};
 use crate::stage::widgets;
@@ -42,7 +42,7 @@ pub(super) fn is_whole(input: &Input<'_>) -> bool {
 }
 
 /// Returns the number of servers that `node` can reach, including itself.
-pub(super) fn reached(board: &Board<'_>, node: NodeId, servers: &[&NodeCard]) -> usize {
+pub(super) fn reached(board: &ClusterBuilder<'_>, node: NodeId, servers: &[&NodeCard]) -> usize {
     let is_reached = |other: &&&NodeCard| {
         other.node == node || other.status != NodeStatus::Down && !board.is_cut(node, other.node)
     };
@@ -51,7 +51,7 @@ pub(super) fn reached(board: &Board<'_>, node: NodeId, servers: &[&NodeCard]) ->
 
 /// Returns the centre of an element on the given side of a server. Its `width` and downward shift `lower` are
 /// in disc radii.
-pub(super) fn middle(board: &Board<'_>, node: NodeId, side: Side, width: f64, lower: f64) -> Point {
+pub(super) fn middle(board: &ClusterBuilder<'_>, node: NodeId, side: Side, width: f64, lower: f64) -> Point {
     let (x, y) = match side {
         Side::Left => (-1.35 - width / 2.0, 0.0),
         Side::Right => (1.35 + width / 2.0, 0.0),
@@ -64,10 +64,10 @@ pub(super) fn middle(board: &Board<'_>, node: NodeId, side: Side, width: f64, lo
 
 /// Draws the log or commands and the count beside a server, and returns them as text.
 pub(super) fn draw(
-    board: &mut Board<'_>,
+    board: &mut ClusterBuilder<'_>,
     card: &NodeCard,
     servers: &[&NodeCard],
-    seats: &Seats,
+    seats: &RaftLayout,
 ) -> Vec<String> {
     let (node, side) = (card.node, seats.sides[card.node.index()]);
     let end = cells(board, card, servers, seats);
@@ -114,7 +114,7 @@ pub(super) fn draw(
 
 /// Returns the text and colour of a server's most relevant status: votes received or cast, replicas of its
 /// last entry, or how few servers it can reach.
-fn count(board: &Board<'_>, card: &NodeCard, servers: &[&NodeCard]) -> Option<(String, Tone)> {
+fn count(board: &ClusterBuilder<'_>, card: &NodeCard, servers: &[&NodeCard]) -> Option<(String, Tone)> {
     // Only a leader has this tally. It counts acknowledgements, which lag behind the copies in the picture.
     let (node, (acknowledged, total)) = (card.node, board.tally(card.node, "copies"));
     let total = total.max(election::tally(board, node).1);
@@ -150,7 +150,7 @@ fn count(board: &Board<'_>, card: &NodeCard, servers: &[&NodeCard]) -> Option<(S
 
 /// Draws a server's log, with each overwritten entry below its index. Returns the log's right edge, or `None`
 /// if no server has entries to show.
-fn cells(board: &mut Board<'_>, card: &NodeCard, servers: &[&NodeCard], seats: &Seats) -> Option<f64> {
+fn cells(board: &mut ClusterBuilder<'_>, card: &NodeCard, servers: &[&NodeCard], seats: &RaftLayout) -> Option<f64> {
     let (input, node, radius) = (board.input, card.node, board.radius);
     let entries = || servers.iter().flat_map(|server| LogEntry::placed(log(input, server.node)));
     let shown =
@@ -214,7 +214,7 @@ fn cells(board: &mut Board<'_>, card: &NodeCard, servers: &[&NodeCard], seats: &
 
 /// Draws a square for each recent command that a server without a log has confirmed, crossing out undone
 /// ones. Returns a summary and its colour.
-fn confirmed(board: &mut Board<'_>, node: NodeId, side: Side) -> Option<(String, Tone)> {
+fn confirmed(board: &mut ClusterBuilder<'_>, node: NodeId, side: Side) -> Option<(String, Tone)> {
     let (input, trace, radius) = (board.input, board.input.trace(), board.radius);
     input.row(node, "command").filter(|_| board.shows("log"))?;
     let mut all: Vec<(u32, bool)> = Vec::new();

@@ -4,15 +4,15 @@ use lightcone_engine::base::{MessageId, Sort};
 use lightcone_engine::sim::{Item, MessageRef, NodeStatus, Outcome};
 use lightcone_words::say;
 
-use super::board::Board;
+use super::board::ClusterBuilder;
 use super::chip::{Chip, State};
 use super::detour::Detour;
-use super::parking::{Parking, Wanted};
+use super::parking::{ChipPlacer, PreferredPosition};
 use crate::hit::Hit;
 use crate::instruments::flight;
 use crate::instruments::{Action, Input, Rect, Target};
 use crate::is_left_out;
-use crate::network::large::{Cargo, Packing, Pipe};
+use crate::network::large::{MessageStyle, MessageShape, Pipe};
 use crate::shape::{Figure, Point};
 use crate::source::lost_at;
 use crate::theme::Tone;
@@ -87,7 +87,7 @@ fn has_fields(input: &Input<'_>) -> bool {
 ///
 /// `look` chooses a message's style from its label (without the number) and its chip. A style with empty text
 /// means a heartbeat or a heartbeat reply.
-pub(super) fn draw(board: &mut Board<'_>, flights: &[Flight], look: impl Fn(&str, &Item) -> Cargo) {
+pub(super) fn draw(board: &mut ClusterBuilder<'_>, flights: &[Flight], look: impl Fn(&str, &Item) -> MessageStyle) {
     let (input, cards) = (board.input, board.cards());
     let (trace, font) = (input.trace(), if input.is_narrow() { board.small() } else { board.font() });
     let status = |node| cards.iter().find(|card| card.node == node).map(|card| card.status);
@@ -97,7 +97,7 @@ pub(super) fn draw(board: &mut Board<'_>, flights: &[Flight], look: impl Fn(&str
     let (mut still, flying): (Vec<&Flight>, Vec<_>) =
         flights.iter().partition(|it| it.is_lost || it.share == 1.0);
     still.order_by_key(|it| it.message.0);
-    let (mut pointed, mut parking, mut chips) = (None, Parking::new(board), Vec::new());
+    let (mut pointed, mut parking, mut chips) = (None, ChipPlacer::new(board), Vec::new());
     for &Flight { message, name, share, is_lost } in still.into_iter().chain(flying) {
         // In a custom layout, a message to a crashed node may be the point of the lesson, and tapping a lost
         // message restores it.
@@ -112,7 +112,7 @@ pub(super) fn draw(board: &mut Board<'_>, flights: &[Flight], look: impl Fn(&str
             continue;
         }
         let (state, cargo) = match is_lost {
-            true => (State::Lost, Cargo::plain(&cargo.text, Packing::Reply, Tone::Lost)),
+            true => (State::Lost, MessageStyle::plain(&cargo.text, MessageShape::Reply, Tone::Lost)),
             false => (if share == 1.0 { State::Arrived } else { State::UnderWay }, cargo),
         };
         let (pipe, text) = (board.way(name.from, name.to), cargo.text.clone());
@@ -122,7 +122,7 @@ pub(super) fn draw(board: &mut Board<'_>, flights: &[Flight], look: impl Fn(&str
         let meets_other =
             flights.iter().any(|other| (other.name.to, other.name.from) == (name.from, name.to));
         let above = if meets_other { lane(board, &pipe, &chip) } else { 0.0 };
-        let chip = place(board, &mut parking, &pipe, &chip, Wanted { share, above });
+        let chip = place(board, &mut parking, &pipe, &chip, PreferredPosition { share, above });
         let area = Rect::around(chip.at, chip.extent());
         chips.push((chip, Hit::Message(message, name.copy)));
         if state == State::Arrived {
@@ -155,7 +155,7 @@ pub(super) fn draw(board: &mut Board<'_>, flights: &[Flight], look: impl Fn(&str
 
 /// Returns a chip's offset in pixels from its link's centre line, for when another message travels the
 /// opposite way.
-fn lane(board: &Board<'_>, pipe: &Pipe, chip: &Chip) -> f64 {
+fn lane(board: &ClusterBuilder<'_>, pipe: &Pipe, chip: &Chip) -> f64 {
     let (width, height) = chip.with_badge(chip.extent());
     let length = chip.way.x.abs() * width + chip.way.y.abs() * height + chip.font.size();
     if chip.state == State::Arrived && 2.1 * length < pipe.length() {
@@ -166,7 +166,7 @@ fn lane(board: &Board<'_>, pipe: &Pipe, chip: &Chip) -> f64 {
 }
 
 /// Positions a message chip, draws its trail, and returns the positioned chip.
-fn place(board: &mut Board<'_>, parking: &mut Parking, pipe: &Pipe, chip: &Chip, wanted: Wanted) -> Chip {
+fn place(board: &mut ClusterBuilder<'_>, parking: &mut ChipPlacer, pipe: &Pipe, chip: &Chip, wanted: PreferredPosition) -> Chip {
     let is_under_way = chip.state == State::UnderWay;
     let moves = chip.cargo.text.is_empty() || is_under_way && !board.input.view.speaks;
     // The detour around a coordinator is wide, so a chip would jump if it left the detour when the run stops.
@@ -182,14 +182,14 @@ fn place(board: &mut Board<'_>, parking: &mut Parking, pipe: &Pipe, chip: &Chip,
 }
 
 /// Positions a chip that is stationary or shown in a still picture, and draws its trail.
-fn resting(board: &mut Board<'_>, parking: &mut Parking, pipe: &Pipe, chip: &Chip, wanted: Wanted) -> Chip {
+fn resting(board: &mut ClusterBuilder<'_>, parking: &mut ChipPlacer, pipe: &Pipe, chip: &Chip, wanted: PreferredPosition) -> Chip {
     let share = match chip.state {
         // The end of a curved link is too close to the straight link.
         State::Arrived if pipe.bow != 0.0 => 0.75,
         State::Arrived => 1.0,
         State::UnderWay | State::Lost => pipe.inset(wanted.share, chip.extent()),
     };
-    let (chip, share) = parking.park(board, pipe, chip, Wanted { share, ..wanted });
+    let (chip, share) = parking.park(board, pipe, chip, PreferredPosition { share, ..wanted });
     if chip.state == State::UnderWay {
         let (foot, side) = (pipe.point(share, 0.0), 1.2 * chip.font.size());
         let spot = |own: f64| {
@@ -206,7 +206,7 @@ fn resting(board: &mut Board<'_>, parking: &mut Parking, pipe: &Pipe, chip: &Chi
 }
 
 /// Returns a moving chip positioned on its detour, and its trail.
-fn moving(board: &Board<'_>, parking: &Parking, pipe: &Pipe, chip: Chip, wanted: Wanted) -> (Chip, Figure) {
+fn moving(board: &ClusterBuilder<'_>, parking: &ChipPlacer, pipe: &Pipe, chip: Chip, wanted: PreferredPosition) -> (Chip, Figure) {
     let extent = chip.extent();
     let beside =
         |share, aside: f64| board.inside(pipe.point(pipe.inset(share, extent), wanted.above + aside), extent);

@@ -8,7 +8,7 @@ use super::sum::Amounts;
 use crate::hit::Hit;
 use crate::instruments::pen::{Pen, curve};
 use crate::instruments::{Direction, Effect, Handle, Input, Rect};
-use crate::place::{Wish, beside_arrow};
+use crate::place::{LabelRequest, beside_arrow};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::source::QUEUED;
 use crate::theme::{Colour, Tone};
@@ -244,7 +244,7 @@ impl Painter<'_> {
         let mut field = self.pen.field();
         self.taken.iter().for_each(|area| field.fill(*area));
         let places = Vec::from_iter(places.iter().map(|at| inside(at).middle()));
-        let wish = Wish { size: (width, height), arrows: self.owner.as_slice(), ..Wish::default() };
+        let wish = LabelRequest { size: (width, height), arrows: self.owner.as_slice(), ..LabelRequest::default() };
         let free =
             field.best(&wish, &places).map(|(at, _)| at).or(places.first().copied().filter(|_| is_needed));
         let Some(rect) = free.map(|at| Rect::around(at, wish.size)) else { return };

@@ -12,7 +12,7 @@ use lightcone_engine::base::{EventId, NodeId, TrueTime};
 use lightcone_engine::sim::{Engine, Trace};
 use lightcone_words::say;
 
-use crate::instruments::{Instrument, Twin};
+use crate::instruments::{Instrument, TextTable};
 use crate::view::View;
 use crate::words::rough;
 
@@ -111,7 +111,7 @@ pub fn draw(engine: &Engine, calls: &Calls, view: &View) -> Instrument {
     Instrument {
         drawing: pen.finish(say!("instrument.history"), description),
         targets,
-        twin: Twin {
+        twin: TextTable {
             head: head.map(str::to_owned).to_vec(),
             rows: calls.all.iter().enumerate().map(row).collect(),
         },

@@ -25,7 +25,7 @@ struct Request {
     is_answered: Option<bool>,
 }
 
-pub(super) struct Record {
+pub(super) struct RequestHistory {
     pub by: NodeId,
     pub of: NodeId,
     requests: Vec<Request>,
@@ -33,7 +33,7 @@ pub(super) struct Record {
     begins: Option<u64>,
 }
 
-impl Record {
+impl RequestHistory {
     /// Reads the request history from the trace, or returns `None` if the settings do not ask for one.
     /// Replies are matched to requests by number.
     pub(super) fn read(input: &Input<'_>) -> Result<Option<Self>, String> {

@@ -5,7 +5,7 @@ use lightcone_engine::sim::Trace;
 use lightcone_words::say;
 
 use crate::instruments::pen::Pen;
-use crate::instruments::{Rect, Twin};
+use crate::instruments::{Rect, TextTable};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::{Colour, Tone};
 use crate::words;
@@ -132,11 +132,11 @@ impl Queued {
 
 /// Builds the text alternative: the items in service, labelled `active`, followed by each queue from front to
 /// back.
-pub(super) fn twin(active: &str, serving: &[&Queued], queues: &[Vec<&Queued>]) -> Twin {
+pub(super) fn twin(active: &str, serving: &[&Queued], queues: &[Vec<&Queued>]) -> TextTable {
     let head = [say!("queue.place"), say!("queue.item"), say!("queue.attempt"), say!("queue.time-left")];
     let mut rows: Vec<Vec<String>> = serving.iter().map(|item| item.cells(active.to_owned())).collect();
     for queue in queues {
         rows.extend(queue.iter().enumerate().map(|(nth, item)| item.cells((nth + 1).to_string())));
     }
-    Twin { head: head.map(str::to_owned).to_vec(), rows }
+    TextTable { head: head.map(str::to_owned).to_vec(), rows }
 }

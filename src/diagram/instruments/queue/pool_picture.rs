@@ -9,7 +9,7 @@ use super::pool::{Backend, Pool};
 use super::server::ServerQueue;
 use super::{card_target, is_absent, server_picture};
 use crate::instruments::pen::Pen;
-use crate::instruments::{Input, Instrument, Rect, Twin, slider};
+use crate::instruments::{Input, Instrument, Rect, TextTable, slider};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::stage::chip::filled;
 use crate::theme::Tone;
@@ -65,14 +65,14 @@ pub(super) fn draw(input: &Input<'_>, server: &ServerQueue, pool: &Pool<'_>) -> 
     }
 }
 
-fn twin(pool: &Pool<'_>) -> Twin {
+fn twin(pool: &Pool<'_>) -> TextTable {
     let row = |backend: &Backend<'_>| {
         let breaker = backend.is_breaker_open.then(|| say!("queue.breaker-open"));
         let state: Vec<&str> = [backend.state()].into_iter().chain(breaker).collect();
         vec![backend.card.name.clone(), backend.held.to_string(), state.join(", ")]
     };
     let head = [say!("queue.backend"), say!("queue.places"), say!("queue.state")];
-    Twin { head: head.map(str::to_owned).to_vec(), rows: pool.backends.iter().map(row).collect() }
+    TextTable { head: head.map(str::to_owned).to_vec(), rows: pool.backends.iter().map(row).collect() }
 }
 
 /// Draws a pool slot that is held by backend `nth`.

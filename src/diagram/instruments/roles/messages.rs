@@ -11,7 +11,7 @@ use crate::hit::Hit;
 use crate::instruments::pen::{Pen, curve};
 use crate::instruments::timeline::{self, Flight};
 use crate::instruments::{Action, Direction, Effect, Handle, Input, Instrument, Rect, Target};
-use crate::place::{DOUBT, FLAW, Field, Obstacle, Wish, beside_arrow};
+use crate::place::{DOUBT, FLAW, LabelPlacer, Obstacle, LabelRequest, beside_arrow};
 use crate::shape::{Font, Point, Style};
 use crate::source::flight_time;
 use crate::theme::{Colour, Tone};
@@ -229,7 +229,7 @@ impl Label {
                 let size = (Font::Value.width(&self.text) + 42.0, 30.0);
                 let (field, places) =
                     (self.field(pen, rows, taken), GRIPS.map(|share| from.toward(to, share)));
-                let wish = Wish { size, arrows: &[Hit::Message(message, 0)], ..Wish::default() };
+                let wish = LabelRequest { size, arrows: &[Hit::Message(message, 0)], ..LabelRequest::default() };
                 let at = self.place(pen, (rows, &field), &wish, &places, taken, FLAW).unwrap_or(places[0]);
                 // The handle moves with the nearest point of its arrow.
                 let away = |share: &f64| from.toward(to, *share).distance(at);
@@ -273,7 +273,7 @@ impl Label {
     }
 
     /// Returns the obstacles for this label. A message's label is penalised for overlapping a row.
-    fn field(&self, pen: &Pen, rows: &Rows<'_>, taken: &[Rect]) -> Field {
+    fn field(&self, pen: &Pen, rows: &Rows<'_>, taken: &[Rect]) -> LabelPlacer {
         let mut field = pen.field();
         taken.iter().for_each(|area| field.fill(area.grown(-1.0, -1.0)));
         for (_, track) in rows.tracks.iter().filter(|_| self.message.is_some()) {
@@ -287,8 +287,8 @@ impl Label {
     fn place(
         &self,
         pen: &mut Pen,
-        (rows, field): (&Rows<'_>, &Field),
-        wish: &Wish<'_>,
+        (rows, field): (&Rows<'_>, &LabelPlacer),
+        wish: &LabelRequest<'_>,
         places: &[Point],
         taken: &[Rect],
         limit: f64,
@@ -312,7 +312,7 @@ impl Label {
         &self,
         pen: &mut Pen,
         rows: &Rows<'_>,
-        field: &Field,
+        field: &LabelPlacer,
         text: &str,
         taken: &[Rect],
     ) -> Option<Rect> {
@@ -341,7 +341,7 @@ impl Label {
         let at = self.place(
             pen,
             (rows, field),
-            &Wish { size, arrows: owner.as_slice(), ..Wish::default() },
+            &LabelRequest { size, arrows: owner.as_slice(), ..LabelRequest::default() },
             &places,
             taken,
             MAX_LEADER,

@@ -9,7 +9,7 @@ use lightcone_words::say;
 
 use crate::instruments::pen::Pen;
 use crate::instruments::timeline::{self, Timeline};
-use crate::instruments::{Input, Instrument, Rect, Twin, slider};
+use crate::instruments::{Input, Instrument, Rect, TextTable, slider};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::{Colour, Tone};
 use crate::words;
@@ -89,7 +89,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         vec![trace.shown_name(sender.node).to_owned(), sender.attempts.len().to_string(), answered]
     };
     let head = [say!("waves.sender"), say!("waves.attempts"), say!("waves.answered")];
-    let twin = Twin { head: head.map(str::to_owned).to_vec(), rows: senders.iter().map(row).collect() };
+    let twin = TextTable { head: head.map(str::to_owned).to_vec(), rows: senders.iter().map(row).collect() };
     Ok(Instrument {
         drawing: pen.finish(say!("instrument.waits"), says),
         handles,

@@ -4,7 +4,7 @@
 //! "15" would read as "5". A message whose label is hidden is drawn as a dot.
 
 use crate::draw::move_by;
-use crate::network::Sheet;
+use crate::network::NetworkBuilder;
 use crate::shape::{Figure, Rect, Shape, Style};
 use crate::stage::card;
 use crate::stage::chip::filled;
@@ -14,7 +14,7 @@ const MAX_STEP: u32 = 40;
 /// Radius of a message that is drawn as a dot, in pixels.
 const DOT: f64 = 4.5;
 
-impl Sheet<'_> {
+impl NetworkBuilder<'_> {
     /// Moves figures off node names and hides partly covered text. Must be called after all figures are laid
     /// out.
     pub(super) fn keep_legible(&mut self) {

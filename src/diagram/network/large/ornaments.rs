@@ -6,8 +6,8 @@ use lightcone_words::say;
 use super::legible::boxes;
 use super::{Fuse, Glyph, Mover, paint};
 use crate::hit::Hit;
-use crate::network::Sheet;
-use crate::place::Field;
+use crate::network::NetworkBuilder;
+use crate::place::LabelPlacer;
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::written;
 use crate::stage::icons;
@@ -18,7 +18,7 @@ const MAX_FUSES: usize = 3;
 /// Length of a timeout indicator per second of timeout, in node radii.
 const FUSE_SCALE: f64 = 0.5;
 
-impl Sheet<'_> {
+impl NetworkBuilder<'_> {
     /// Converts a position of a moving node, from -1 (upper) to 1 (lower), to pixels.
     fn place_of(&self, mover: Mover, place: f64) -> Point {
         self.plan.point(mover.node).moved(0.0, (place - mover.place) * self.plan.radius())
@@ -110,7 +110,7 @@ impl Sheet<'_> {
     pub(super) fn lay_popups(&mut self) {
         let Some(dressing) = self.dressing else { return };
         let (radius, font) = (self.plan.radius(), self.font());
-        let mut taken = Field::new(self.view.width, self.view.height);
+        let mut taken = LabelPlacer::new(self.view.width, self.view.height);
         let messages =
             Vec::from_iter(self.layers.above_nodes.iter().filter(|it| is_of_message(it)).flat_map(boxes));
         for popup in &dressing.popups {

@@ -1,16 +1,16 @@
 //! Draws the message chips and popup tags of the large World layout.
 
 use super::glyphs::inked;
-use super::{Cargo, Glyph, Packing};
+use super::{MessageStyle, Glyph, MessageShape};
 use crate::shape::{Anchor, Figure, Font, Point, Shape, Style};
 use crate::stage::chip::{centred, hollow, written};
 use crate::theme::{Colour, Tone};
 
 const INK: Tone = Tone::Stage(Colour::OnFill);
 
-impl Cargo {
+impl MessageStyle {
     /// Creates a message appearance without badges or a price.
-    pub(crate) fn plain(text: &str, packing: Packing, tone: Tone) -> Self {
+    pub(crate) fn plain(text: &str, packing: MessageShape, tone: Tone) -> Self {
         Self { text: text.to_owned(), tone, packing, is_foreign: false, badges: Vec::new(), price: None }
     }
 
@@ -38,8 +38,8 @@ impl Cargo {
         let (size, text) = (font.size(), font.width(&self.text));
         match self.packing {
             _ if self.text.is_empty() => (0.9 * size, 0.9 * size),
-            Packing::Parcel => ((2.4 * size).max(text + 6.0), 2.6 * size),
-            Packing::SmallParcel => ((1.3 * size).max(0.8 * text + 5.0), 1.4 * size),
+            MessageShape::Parcel => ((2.4 * size).max(text + 6.0), 2.6 * size),
+            MessageShape::SmallParcel => ((1.3 * size).max(0.8 * text + 5.0), 1.4 * size),
             _ => (text + if self.is_foreign { 1.5 } else { 0.9 } * size, 1.7 * size),
         }
     }
@@ -62,22 +62,22 @@ impl Cargo {
         };
         let label = |font, tone, at| written(&self.text, font, tone, at, Anchor::Middle);
         let mut shapes = match self.packing {
-            Packing::Chip => vec![(outline(at), filled), label(font, INK, at)],
-            Packing::Reply => {
+            MessageShape::Chip => vec![(outline(at), filled), label(font, INK, at)],
+            MessageShape::Reply => {
                 vec![
                     (centred(at, width, height, height / 2.0), hollow(self.tone)),
                     label(font, self.tone, at),
                 ]
             }
             // The styles must differ, or the painter would batch both chips into one path.
-            Packing::Batch => vec![
+            MessageShape::Batch => vec![
                 (outline(at.moved(-0.3 * size, -0.3 * size)), filled.round()),
                 (outline(at), filled),
                 label(font, INK, at),
             ],
-            Packing::Parcel | Packing::SmallParcel => {
+            MessageShape::Parcel | MessageShape::SmallParcel => {
                 let lid = at.moved(0.0, -0.37 * height);
-                let font = if self.packing == Packing::Parcel { font } else { Font::bold(0.8 * size) };
+                let font = if self.packing == MessageShape::Parcel { font } else { Font::bold(0.8 * size) };
                 vec![
                     (centred(at, width, height, 3.0), filled),
                     (centred(lid, width + 3.0, 0.26 * height, 2.0), filled.round()),
@@ -86,11 +86,11 @@ impl Cargo {
                 ]
             }
         };
-        if self.is_foreign && self.packing != Packing::Reply {
+        if self.is_foreign && self.packing != MessageShape::Reply {
             shapes.push((outline(at), Style::line(Tone::Stage(Colour::Blue), 0.19 * size)));
         }
         // The number fills a small parcel completely, so badges move further out.
-        let more = if self.packing == Packing::SmallParcel { 0.2 } else { 0.0 };
+        let more = if self.packing == MessageShape::SmallParcel { 0.2 } else { 0.0 };
         let rim = |x: f64, out: f64| at.moved(x, side * (height / 2.0 + (out + more) * size));
         for (place, badge) in self.badges.iter().enumerate() {
             shapes

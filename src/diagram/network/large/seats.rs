@@ -6,7 +6,7 @@ use std::f64::consts::TAU;
 use lightcone_engine::sim::Topology;
 
 use crate::hit::to_segment;
-use crate::network::arrange::Arranged;
+use crate::network::arrange::Arrangement;
 use crate::shape::Point;
 use crate::stage::card::{Side, Size};
 
@@ -31,7 +31,7 @@ const SCALES: [&[Scale]; 4] = [
 ];
 
 /// The nodes to position, and the space available for them.
-pub(in crate::network) struct Party<'a> {
+pub(in crate::network) struct SeatingInput<'a> {
     pub topology: &'a Topology,
     /// The node positions given by the scene, with each coordinate from -0.5 to 0.5.
     pub places: Vec<Point>,
@@ -41,17 +41,17 @@ pub(in crate::network) struct Party<'a> {
     pub room: (f64, f64),
 }
 
-impl Party<'_> {
+impl SeatingInput<'_> {
     /// Returns the best arrangement that fits. Nodes added by faults go near the last link and never displace
     /// other nodes.
-    pub(in crate::network) fn seat(&self) -> Arranged {
+    pub(in crate::network) fn seat(&self) -> Arrangement {
         let count = self.places.len();
         let ring = ring(count);
         let tries = SCALES.iter().flat_map(|group| {
             let layouts = [&self.places, &ring].into_iter();
             layouts.flat_map(move |places| group.iter().map(move |scale| (places, *scale)))
         });
-        let mut seats = Arranged::default();
+        let mut seats = Arrangement::default();
         if self.is_bare_row() {
             seats = self.bare_row();
         } else {
@@ -81,7 +81,7 @@ impl Party<'_> {
 
     /// Lays out a chain of three nodes horizontally, with space for a node to move up and down. In a narrow
     /// picture the chain bends into a V, which allows longer pipes and larger nodes.
-    fn bare_row(&self) -> Arranged {
+    fn bare_row(&self) -> Arrangement {
         let (width, height) = self.room;
         let is_bent = width < 640.0 && height > 0.55 * width;
         let radius = if is_bent {
@@ -99,7 +99,7 @@ impl Party<'_> {
 
     /// Scales the node positions to fill the available space. State panels go above or below their discs, or
     /// also beside them if `may_flank` is set.
-    fn at(&self, places: &[Point], radius: f64, (plate, rows): (f64, usize), may_flank: bool) -> Arranged {
+    fn at(&self, places: &[Point], radius: f64, (plate, rows): (f64, usize), may_flank: bool) -> Arrangement {
         let radius = radius.clamp(RADII.0, RADII.1).floor();
         let size = |node: usize| {
             let own = self.rows.get(node).copied().flatten().unwrap_or(0);
@@ -113,7 +113,7 @@ impl Party<'_> {
             stretch(&places.iter().zip(&sizes).map(span).collect::<Vec<_>>(), room)
         };
         let (across, down) = (axis(|at| at.x, self.room.0), axis(|at| at.y, self.room.1));
-        Arranged {
+        Arrangement {
             points: across.into_iter().zip(down).map(|(x, y)| Point::new(x, y)).collect(),
             cards: sizes.into_iter().map(Some).collect(),
             icon: 2.0 * radius,
@@ -136,7 +136,7 @@ impl Party<'_> {
         sides.into_iter().skip(if may_flank { 0 } else { 2 }).min_by_key(nearness).unwrap_or(Side::Below)
     }
 
-    fn fits(&self, seats: &Arranged, free: f64) -> bool {
+    fn fits(&self, seats: &Arrangement, free: f64) -> bool {
         let (count, radius) = (seats.points.len(), seats.icon / 2.0);
         let is_inside = |node: usize| {
             let (at, (width, height)) = (seats.points[node], seats.extent(node));
@@ -156,7 +156,7 @@ impl Party<'_> {
         are_pipes_free && (0..count).all(|node| is_inside(node) && is_apart(node))
     }
 
-    fn seat_guest(&self, seats: &mut Arranged) {
+    fn seat_guest(&self, seats: &mut Arrangement) {
         const STEPS: u32 = 24;
         let radius = seats.icon / 2.0;
         let size = Size::round((GUEST * radius).max(16.0), Side::Below, 0.0, 0);
@@ -185,7 +185,7 @@ impl Party<'_> {
 }
 
 /// Returns the distance between a node's card and a box centred on `at`. It is negative if they overlap.
-fn gap(seats: &Arranged, node: usize, at: Point, (width, height): (f64, f64)) -> f64 {
+fn gap(seats: &Arrangement, node: usize, at: Point, (width, height): (f64, f64)) -> f64 {
     let (own, extent) = (seats.points[node], seats.extent(node));
     let across = (own.x - at.x).abs() - f64::midpoint(width, extent.0);
     across.max((own.y - at.y).abs() - f64::midpoint(height, extent.1))

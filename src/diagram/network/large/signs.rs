@@ -9,7 +9,7 @@ use super::glyphs::{self, inked};
 use super::pipe::FEW_PIPES;
 use super::{Pipe, paint};
 use crate::hit::Hit;
-use crate::network::{LinkLine, Sheet};
+use crate::network::{LinkLine, NetworkBuilder};
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::written;
 use crate::stage::icons;
@@ -21,7 +21,7 @@ const RECENT: usize = 64;
 /// Duration of a firewall's opening animation.
 const LIFT: Duration = Duration::millis(250);
 
-impl Sheet<'_> {
+impl NetworkBuilder<'_> {
     /// Returns whether `fault` is enabled and may be shown. Faults are hidden in a node's point of view, and
     /// while a lesson question is open, because they could reveal the answer.
     pub(super) fn shows(&self, fault: &str) -> bool {

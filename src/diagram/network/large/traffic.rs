@@ -13,12 +13,12 @@ use lightcone_engine::sim::{EventKind, FateEntry, FateUnit, InFlight, Outcome};
 use lightcone_words::say;
 
 use super::pipe::upward;
-use super::{Cargo, Dressing, Glyph, Packing, Pipe, paint};
+use super::{MessageStyle, Decorations, Glyph, MessageShape, Pipe, paint};
 use crate::hit::Hit;
 use crate::network::packets::{MAX_CHIPS, MAX_LOSSES_TOLD, MAX_PACKETS};
 use crate::network::world::Chip;
-use crate::network::{EndMark, Sheet};
-use crate::place::Field;
+use crate::network::{EndMark, NetworkBuilder};
+use crate::place::LabelPlacer;
 use crate::shape::{Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::card;
 use crate::stage::chip::centred;
@@ -30,13 +30,13 @@ use crate::words;
 const FALL: Duration = Duration::millis(400);
 const LINGER: Duration = Duration::millis(1_600);
 
-type Way = (NodeId, NodeId);
+type Endpoints = (NodeId, NodeId);
 
 /// The animation state of one packet in flight.
 struct Trip {
     message: MessageId,
     copy: u16,
-    way: Way,
+    way: Endpoints,
     /// The fraction of the path that the packet has travelled.
     share: f64,
     remaining: Duration,
@@ -61,10 +61,10 @@ fn ratio(part: Duration, whole: Duration) -> f64 {
     (part.0 as f64 / whole.0.max(1) as f64).min(1.0)
 }
 
-impl Sheet<'_> {
+impl NetworkBuilder<'_> {
     pub(super) fn lay_traffic(&mut self) {
         let mut trips = self.flights();
-        let mut taken = Field::new(self.view.width, self.view.height);
+        let mut taken = LabelPlacer::new(self.view.width, self.view.height);
         let (mut losses, written) = (Vec::new(), self.written());
         if let Some(dressing) = self.dressing {
             trips.extend(self.landings(dressing));
@@ -97,14 +97,14 @@ impl Sheet<'_> {
         trips.order_by_key(|trip| {
             let is_chip = self.dressing.is_some()
                 && !trip.is_queued
-                && self.cargo(trip.message).packing != Packing::Parcel;
+                && self.cargo(trip.message).packing != MessageShape::Parcel;
             (
                 !trip.is_queued,
                 is_chip,
                 if trip.is_queued { u32::MAX - trip.message.0 } else { trip.message.0 },
             )
         });
-        let mut chips = Field::new(self.view.width, self.view.height);
+        let mut chips = LabelPlacer::new(self.view.width, self.view.height);
         for trip in trips.iter().take(MAX_PACKETS) {
             self.lay_trip(trip, trips.len() <= MAX_CHIPS, &mut chips, &written);
         }
@@ -144,7 +144,7 @@ impl Sheet<'_> {
 
     /// Returns the pipe between two nodes, or a straight line if there is none. Messages from a node that has
     /// moved always start at its actual position.
-    fn pipe_of(&self, (from, to): Way) -> Pipe {
+    fn pipe_of(&self, (from, to): Endpoints) -> Pipe {
         let found = self.details.pipes.iter().find(|pipe| from != to && pipe.joins(from) && pipe.joins(to));
         let found = found.filter(|_| self.address(from) == self.plan.point(from));
         found.cloned().unwrap_or_else(|| Pipe { half: 0.0, ..self.straight(from, to) })
@@ -198,7 +198,7 @@ impl Sheet<'_> {
 
     /// Returns the messages that have already arrived but whose animation is still running while the receiver
     /// processes them.
-    fn landings(&self, dressing: &Dressing<'_>) -> Vec<Trip> {
+    fn landings(&self, dressing: &Decorations<'_>) -> Vec<Trip> {
         let trace = self.source.trace;
         let recent =
             trace.events().rev().take_while(|event| trace.at(*event) + dressing.crossing > dressing.now);
@@ -212,7 +212,7 @@ impl Sheet<'_> {
 
     /// Returns the fraction of its path at which a message is shown as lost, which is at the obstacle that
     /// dropped it.
-    fn stop(&self, entry: &FateEntry<'_>, way: Way) -> f64 {
+    fn stop(&self, entry: &FateEntry<'_>, way: Endpoints) -> f64 {
         let pipe = self.pipe_of(way);
         let (from, to) = (self.plan.point(way.0), self.plan.point(way.1));
         let wall = self.walls.iter().find_map(|wall| wall.crossing(from, to));
@@ -232,7 +232,7 @@ impl Sheet<'_> {
     ///
     /// The engine drops a packet as it departs, but the animation first moves it to the obstacle that drops
     /// it.
-    fn last_trip(&self, entry: &FateEntry<'_>, dressing: &Dressing<'_>) -> (Trip, f64) {
+    fn last_trip(&self, entry: &FateEntry<'_>, dressing: &Decorations<'_>) -> (Trip, f64) {
         let (mut trip, timing) = (self.trip(entry.message, entry.copy), self.timing(entry.message));
         let old = self.old_address(trip.way.1).filter(|_| entry.fault == "topology");
         trip.aim = Some(old.unwrap_or_else(|| self.address(trip.way.1)));
@@ -252,13 +252,13 @@ impl Sheet<'_> {
         (trip, ratio(dressing.now.since(entry.at + journey), FALL))
     }
 
-    fn cargo(&self, message: MessageId) -> Cargo {
+    fn cargo(&self, message: MessageId) -> MessageStyle {
         self.dressing.and_then(|dressing| (dressing.cargo)(message)).unwrap_or_else(|| {
             let Chip { text, font, tone } = self.chip(message);
-            Cargo {
+            MessageStyle {
                 text,
                 tone,
-                packing: if font == Font::Reply { Packing::Reply } else { Packing::Chip },
+                packing: if font == Font::Reply { MessageShape::Reply } else { MessageShape::Chip },
                 is_foreign: self.shows("homogeneous") && self.is_foreign(message),
                 badges: Vec::new(),
                 price: self.shows("transport-cost").then(|| "€".to_owned()),
@@ -268,18 +268,18 @@ impl Sheet<'_> {
 
     /// Returns the appearance of a trip's message, or a `+N` counter if the trip represents several queued
     /// messages.
-    fn load(&self, trip: &Trip) -> Cargo {
-        let count = |count| Cargo::plain(&format!("+{count}"), Packing::Reply, Tone::Ink);
+    fn load(&self, trip: &Trip) -> MessageStyle {
+        let count = |count| MessageStyle::plain(&format!("+{count}"), MessageShape::Reply, Tone::Ink);
         trip.counts.map_or_else(|| self.cargo(trip.message), count)
     }
 
     /// Returns a message's position at the fraction `share` of its path. Each direction uses one half of the
     /// pipe, but a large parcel uses both.
-    fn spot(&self, trip: &Trip, share: f64, cargo: &Cargo) -> Point {
+    fn spot(&self, trip: &Trip, share: f64, cargo: &MessageStyle) -> Point {
         let mut pipe = self.pipe_of(trip.way);
         let end = if pipe.nodes.1 == trip.way.1 { &mut pipe.hubs.1 } else { &mut pipe.hubs.0 };
         *end = trip.aim.unwrap_or_else(|| self.plan.point(trip.way.1));
-        let lane = if cargo.packing == Packing::Parcel { 0.0 } else { side(trip) };
+        let lane = if cargo.packing == MessageShape::Parcel { 0.0 } else { side(trip) };
         let at = if trip.way.0 == trip.way.1 {
             pipe.hubs.0.moved(0.0, -pipe.radius)
         } else {
@@ -309,7 +309,7 @@ impl Sheet<'_> {
 
     /// Draws a message in flight and its trail. In an undecorated scene, a message that would cover another
     /// moves aside or becomes a dot, and one that would cover a box in `written` becomes a dot.
-    fn lay_trip(&mut self, trip: &Trip, has_label: bool, chips: &mut Field, written: &[Rect]) {
+    fn lay_trip(&mut self, trip: &Trip, has_label: bool, chips: &mut LabelPlacer, written: &[Rect]) {
         let (mut cargo, font) = (self.load(trip), self.font());
         let (mut at, extent) = (self.spot(trip, trip.share, &cargo), cargo.extent(font));
         if !trip.is_queued && has_label {
@@ -328,7 +328,7 @@ impl Sheet<'_> {
             }
             chips.fill(Rect::around(at, cargo.extent(font)));
         } else if !trip.is_queued
-            && (cargo.packing != Packing::Parcel || self.pipe_of(trip.way).neck.is_none())
+            && (cargo.packing != MessageShape::Parcel || self.pipe_of(trip.way).neck.is_none())
         {
             at = self.swerved(at, extent).inside(cargo.reach(font), self.room());
         }
@@ -352,9 +352,9 @@ impl Sheet<'_> {
         trip: &Trip,
         fall: f64,
         told: Option<&[Rect]>,
-        tags: Option<&mut Field>,
+        tags: Option<&mut LabelPlacer>,
     ) -> Option<Figure> {
-        let mut cargo = Cargo { badges: Vec::new(), price: None, ..self.cargo(trip.message) };
+        let mut cargo = MessageStyle { badges: Vec::new(), price: None, ..self.cargo(trip.message) };
         if told.is_none() {
             cargo.text.clear();
         }

@@ -9,7 +9,7 @@ use lightcone_engine::sim::{Span, SpanKind};
 use lightcone_words::say;
 
 use crate::frame::Frame;
-use crate::layout::{Row, Sheet, Text};
+use crate::layout::{Row, PictureBuilder, Text};
 use crate::picture::{Band, BandKind};
 use crate::shape::{Font, Point};
 use crate::source::Source;
@@ -67,7 +67,7 @@ pub(crate) fn room(source: &Source<'_>, view: &View, staging: &Staging<'_>, fram
 }
 
 /// Lays out the wires that represent links. `card` is the size of the node cards to which they attach.
-pub(crate) fn lay(sheet: &mut Sheet<'_>, card: Option<Size>) {
+pub(crate) fn lay(sheet: &mut PictureBuilder<'_>, card: Option<Size>) {
     let (source, frame) = (sheet.source, sheet.frame);
     let room = room(source, sheet.view, sheet.staging, &frame);
     let Some(mut cuts) = cuts(source, sheet.view, &frame).filter(|_| room > 0.0) else { return };
@@ -100,7 +100,7 @@ pub(crate) fn lay(sheet: &mut Sheet<'_>, card: Option<Size>) {
 
 /// Returns the bounding box of the wire between two lanes. The wire is straight between adjacent cards that
 /// leave enough space; otherwise it curves further out the more lanes it spans.
-fn wire(sheet: &Sheet<'_>, (one, other): (Row, Row), card: Option<Point>, room: f64) -> Band {
+fn wire(sheet: &PictureBuilder<'_>, (one, other): (Row, Row), card: Option<Point>, room: f64) -> Band {
     let (height, gap) = (other.y - one.y, sheet.frame.gap);
     let whole = sheet.rows[sheet.rows.len() - 1].y - sheet.rows[0].y;
     let bow = (room - if sheet.frame.is_vertical { 8.0 } else { 0.36 * room }) * (0.2 + 0.8 * height / whole);
@@ -116,7 +116,7 @@ fn wire(sheet: &Sheet<'_>, (one, other): (Row, Row), card: Option<Point>, room: 
 }
 
 /// Labels the break in a cut wire. Returns whether there was space.
-fn name(sheet: &mut Sheet<'_>, wire: &Band, is_one_way: bool) -> bool {
+fn name(sheet: &mut PictureBuilder<'_>, wire: &Band, is_one_way: bool) -> bool {
     let one_way = format!("{}{}", say!("span.cut"), say!("span.one-way"));
     let long = if is_one_way { one_way.as_str() } else { say!("span.wire-cut") };
     let middle = Point::new(wire.at.x + wire.width, wire.at.y + wire.height / 2.0);

@@ -2,14 +2,14 @@
 
 use lightcone_words::{say, translated};
 
-use super::super::network::{Barrier, Wall};
-use super::super::node::{Given, Input, Node, NodeStatus};
+use super::super::network::{Barrier, BarrierScope};
+use super::super::node::{TurnInput, Input, Node, NodeStatus};
 use super::super::packet::{FateEntry, FateUnit, Outcome, Packet};
 use super::super::program::Order;
 use super::super::tape::{Act, MessageRef};
 use super::super::trace::{EventKind, NewEvent, Span, SpanKind};
 use super::super::word::Word;
-use super::{Engine, Front, Pending};
+use super::{Engine, ForcedTurn, Pending};
 use crate::base::{Duration, NodeId, TrueTime};
 
 /// The maximum delay that a user can apply: 50 days. This is far longer than any scene and far from overflow.
@@ -90,9 +90,9 @@ impl Engine {
             }
             Act::SetSpeed(node, _) => self.node(*node).map(|_| ()),
             Act::Cut { from, to, .. } => self.ends(*from, *to).map(|_| ()),
-            Act::Heal { from, to } => self.barrier(&Wall::Link(*from, *to)).map(|_| ()),
+            Act::Heal { from, to } => self.barrier(&BarrierScope::Link(*from, *to)).map(|_| ()),
             Act::Partition { group, .. } => self.check_group(group),
-            Act::Join { group } => self.barrier(&Wall::Group(group.clone())).map(|_| ()),
+            Act::Join { group } => self.barrier(&BarrierScope::Group(group.clone())).map(|_| ()),
         }
     }
 
@@ -124,11 +124,11 @@ impl Engine {
             Act::Delay(name, delay) => self.delay(*name, *delay, by),
             Act::Choose(name) => {
                 let packet = self.pick_up(*name);
-                self.state.front = packet.map(Front::Packet);
+                self.state.front = packet.map(ForcedTurn::Packet);
             }
-            Act::ChooseTimer(node) => self.put_front_back(Front::Timer(*node)),
-            Act::ChooseScript => self.put_front_back(Front::Script),
-            Act::End => self.put_front_back(Front::End),
+            Act::ChooseTimer(node) => self.put_front_back(ForcedTurn::Timer(*node)),
+            Act::ChooseScript => self.put_front_back(ForcedTurn::Script),
+            Act::End => self.put_front_back(ForcedTurn::End),
             Act::Crash(node) => self.crash(*node),
             Act::CrashAfter(node, commands) => self.state.nodes[node.index()].crash_after = Some(*commands),
             Act::Restart(node) => self.restart(*node, act, by),
@@ -141,13 +141,13 @@ impl Engine {
             }
             Act::SetSpeed(node, cost) => self.state.nodes[node.index()].cost = *cost,
             Act::Cut { from, to, one_way } => {
-                self.raise(Wall::Link(*from, *to), *one_way, SpanKind::Cut, by);
+                self.raise(BarrierScope::Link(*from, *to), *one_way, SpanKind::Cut, by);
             }
-            Act::Heal { from, to } => self.lower(&Wall::Link(*from, *to), act, by),
+            Act::Heal { from, to } => self.lower(&BarrierScope::Link(*from, *to), act, by),
             Act::Partition { group, one_way } => {
-                self.raise(Wall::Group(group.clone()), *one_way, SpanKind::Partition, by);
+                self.raise(BarrierScope::Group(group.clone()), *one_way, SpanKind::Partition, by);
             }
-            Act::Join { group } => self.lower(&Wall::Group(group.clone()), act, by),
+            Act::Join { group } => self.lower(&BarrierScope::Group(group.clone()), act, by),
             Act::Wait(until) => {
                 let soonest = self.next_at().unwrap_or(*until).min(self.state.horizon);
                 self.advance(soonest.min(*until));
@@ -229,7 +229,7 @@ impl Engine {
         node.program = Some(program);
         node.status = NodeStatus::Up;
         self.event(EventKind::Restart, id, "restart");
-        self.give(id, &Given::Start);
+        self.give(id, &TurnInput::Start);
     }
 
     fn pause(&mut self, id: NodeId) {
@@ -263,14 +263,14 @@ impl Engine {
         }
     }
 
-    fn raise(&mut self, what: Wall, one_way: bool, kind: SpanKind, by: &'static str) {
+    fn raise(&mut self, what: BarrierScope, one_way: bool, kind: SpanKind, by: &'static str) {
         // Each originator gets its own barrier, which remains when another's is removed.
         if self.network.barriers.iter().any(|barrier| barrier.what == what && barrier.by == by) {
             return;
         }
         let nodes = match &what {
-            Wall::Link(from, to) => vec![*from, *to],
-            Wall::Group(group) => group.clone(),
+            BarrierScope::Link(from, to) => vec![*from, *to],
+            BarrierScope::Group(group) => group.clone(),
         };
         let span = self.begin_span(kind, nodes, one_way);
         let since = self.state.now;
@@ -279,7 +279,7 @@ impl Engine {
 
     /// Removes a link cut or partition. The user and the script remove the first matching barrier, but a
     /// fault removes only its own.
-    fn lower(&mut self, what: &Wall, act: &Act, by: &'static str) {
+    fn lower(&mut self, what: &BarrierScope, act: &Act, by: &'static str) {
         let is_fault = self.slot(by).is_some();
         let stands = |barrier: &Barrier| barrier.what == *what && (!is_fault || barrier.by == by);
         let Some(place) = self.network.barriers.iter().position(stands) else { return };
@@ -305,12 +305,12 @@ impl Engine {
 
     /// Removes a packet from the network and returns it, even if it was already selected for the next turn.
     fn pick_up(&mut self, name: MessageRef) -> Option<Box<Packet>> {
-        if let Some(Front::Packet(packet)) = &self.state.front
+        if let Some(ForcedTurn::Packet(packet)) = &self.state.front
             && packet.is_named(name)
         {
             return match self.state.front.take() {
-                Some(Front::Packet(packet)) => Some(packet),
-                Some(Front::Timer(_) | Front::Script | Front::End) | None => None,
+                Some(ForcedTurn::Packet(packet)) => Some(packet),
+                Some(ForcedTurn::Timer(_) | ForcedTurn::Script | ForcedTurn::End) | None => None,
             };
         }
         self.put_back();
@@ -329,8 +329,8 @@ impl Engine {
     /// Clears the selection of the next turn, and returns any selected packet to the network.
     fn put_back(&mut self) {
         match self.state.front.take() {
-            Some(Front::Packet(packet)) => self.launch(*packet),
-            Some(Front::Timer(_) | Front::Script | Front::End) | None => {}
+            Some(ForcedTurn::Packet(packet)) => self.launch(*packet),
+            Some(ForcedTurn::Timer(_) | ForcedTurn::Script | ForcedTurn::End) | None => {}
         }
     }
 
@@ -339,7 +339,7 @@ impl Engine {
         network.launch(packet, &mut around);
     }
 
-    fn put_front_back(&mut self, front: Front) {
+    fn put_front_back(&mut self, front: ForcedTurn) {
         self.put_back();
         self.state.front = Some(front);
     }
@@ -352,7 +352,7 @@ impl Engine {
         self.trace.sign(FateEntry { size: early.0, unit: FateUnit::Nanos, ..entry });
         packet.at = now;
         packet.next = packet.to;
-        self.state.front = Some(Front::Packet(packet));
+        self.state.front = Some(ForcedTurn::Packet(packet));
     }
 
     fn drop_packet(&mut self, name: MessageRef, by: &'static str) {
@@ -389,7 +389,7 @@ impl Engine {
     fn find(&self, name: MessageRef) -> Result<(), String> {
         self.node(name.from)?;
         self.node(name.to)?;
-        let is_front = matches!(&self.state.front, Some(Front::Packet(packet)) if packet.is_named(name));
+        let is_front = matches!(&self.state.front, Some(ForcedTurn::Packet(packet)) if packet.is_named(name));
         if is_front || self.network.find(name).is_some() {
             return Ok(());
         }
@@ -423,13 +423,13 @@ impl Engine {
         }
     }
 
-    fn barrier(&self, what: &Wall) -> Result<usize, String> {
+    fn barrier(&self, what: &BarrierScope) -> Result<usize, String> {
         let barriers = &self.network.barriers;
         barriers.iter().position(|barrier| barrier.what == *what).ok_or_else(|| match what {
-            Wall::Link(from, to) => {
+            BarrierScope::Link(from, to) => {
                 say!("refused.not-cut", from = self.name(*from), to = self.name(*to))
             }
-            Wall::Group(group) => {
+            BarrierScope::Group(group) => {
                 let names: Vec<&str> = group.iter().map(|node| self.name(*node)).collect();
                 say!("refused.no-partition", nodes = names.join(", "))
             }

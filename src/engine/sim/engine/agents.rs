@@ -3,9 +3,9 @@
 //!
 //! Must not depend on what any agent does.
 
-use super::super::agent::{Overheard, Pose, Tapped};
+use super::super::agent::{Overheard, SpoofedRoute, Interception};
 use super::super::fault::Agent;
-use super::super::node::{Given, Node, NodeSpec, NodeStatus};
+use super::super::node::{TurnInput, Node, NodeSpec, NodeStatus};
 use super::super::packet::{FateEntry, FateUnit, Outcome, Packet};
 use super::super::tape::MessageRef;
 use super::super::trace::{EventKind, NewEvent};
@@ -17,7 +17,7 @@ use std::sync::Arc;
 
 /// An extra node that a fault has added to the run.
 #[derive(Clone)]
-pub(crate) struct Guest {
+pub(crate) struct AgentNode {
     /// The index of the fault that added this node.
     pub(super) slot: usize,
     spec: Arc<NodeSpec>,
@@ -53,11 +53,11 @@ impl Engine {
                 self.trace.bring(spec.name.clone(), Oscillator::new(spec.clock));
                 self.state.nodes.push(Node::new(&spec, program));
                 self.network.bring(place);
-                self.state.guests.push(Guest { slot, spec: Arc::new(spec) });
+                self.state.guests.push(AgentNode { slot, spec: Arc::new(spec) });
                 id
             }
         };
-        self.give(id, &Given::Start);
+        self.give(id, &TurnInput::Start);
     }
 
     /// Stops a fault's agent node, which then has no further events and receives nothing.
@@ -94,8 +94,8 @@ impl Engine {
         self.tells_meanings = false;
     }
 
-    pub(super) fn overhear(&mut self, id: NodeId, tapped: &Tapped) {
-        let Tapped { message, link, number, ref bytes } = *tapped;
+    pub(super) fn overhear(&mut self, id: NodeId, tapped: &Interception) {
+        let Interception { message, link, number, ref bytes } = *tapped;
         let bytes = bytes.as_deref();
         let event = self.trace.overhear(id, self.state.now, message, bytes);
         let label = Label { word: self.trace.word(event), number: self.trace.label_number(event) };
@@ -107,7 +107,7 @@ impl Engine {
         let bytes = bytes.unwrap_or_else(|| self.trace.payload(message));
         let overheard = Overheard { from, to, at, bytes, meaning, number, label };
         let node = &mut self.state.nodes[id.index()];
-        node.take(id, &Given::Overheard(&overheard), self.state.now, self.chance, &mut self.scratch.outbox);
+        node.take(id, &TurnInput::Overheard(&overheard), self.state.now, self.chance, &mut self.scratch.outbox);
         self.do_as_asked(id);
     }
 
@@ -124,8 +124,8 @@ impl Engine {
     }
 
     /// Injects an agent's message into the network with a spoofed sender.
-    pub(super) fn pose(&mut self, id: NodeId, pose: Pose, label: &Label, payload: &[u8]) {
-        let Pose { as_node, at, to } = pose;
+    pub(super) fn pose(&mut self, id: NodeId, pose: SpoofedRoute, label: &Label, payload: &[u8]) {
+        let SpoofedRoute { as_node, at, to } = pose;
         let Some(slot) = self.state.guests.get(id.index() - self.setup.nodes.len()).map(|guest| guest.slot)
         else {
             return;

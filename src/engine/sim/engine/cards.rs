@@ -12,7 +12,7 @@ use crate::sim::EventKind;
 use crate::sim::card::{Card, Item, Row, Widget};
 use crate::sim::cast::Icon;
 use crate::sim::context::{Command, Outbox};
-use crate::sim::node::{Given, Input, NodeStatus, Role};
+use crate::sim::node::{TurnInput, Input, NodeStatus, Role};
 use crate::sim::program::Incoming;
 
 /// The maximum number of empty slots drawn for skipped effect numbers. A corrupted number could be
@@ -172,7 +172,7 @@ impl Engine {
         if !has_disk {
             node.disk.clear();
         }
-        node.take(blank.me, &Given::Start, self.now(), self.chance, &mut outbox);
+        node.take(blank.me, &TurnInput::Start, self.now(), self.chance, &mut outbox);
         let adds_to_disk = |command: &Command| {
             let Command::Persist { label, start, end } = command else { return false };
             let value = &outbox.bytes[*start as usize..*end as usize];

@@ -3,7 +3,7 @@
 //! Must not depend on why the program is run.
 
 use super::super::context::Command;
-use super::super::node::Given;
+use super::super::node::TurnInput;
 use super::super::packet::Packet;
 use super::super::trace::{EventKind, LogLine, NewEvent};
 use super::{Engine, Pending, State};
@@ -11,7 +11,7 @@ use crate::base::NodeId;
 
 impl Engine {
     /// Runs a node's program on one input, and executes the resulting commands.
-    pub(super) fn give(&mut self, id: NodeId, given: &Given<'_>) {
+    pub(super) fn give(&mut self, id: NodeId, given: &TurnInput<'_>) {
         let node = &mut self.state.nodes[id.index()];
         node.take(id, given, self.state.now, self.chance, &mut self.scratch.outbox);
         self.do_as_asked(id);

@@ -7,10 +7,10 @@
 use sha2::{Digest, Sha256};
 
 use super::super::codec::Codec;
-use super::super::network::{Barrier, Pile};
+use super::super::network::{Barrier, ReassemblyBuffer};
 use super::super::node::{Input, NodeStatus};
 use super::super::packet::Packet;
-use super::{Engine, Front, Pending};
+use super::{Engine, ForcedTurn, Pending};
 use crate::base::{NodeId, Sort, TrueTime};
 
 /// A digest of a state: equal digests mean equal states.
@@ -83,7 +83,7 @@ impl Engine {
         packets.order();
         packets.iter().for_each(|row| add(hasher, row));
         // Fragments awaiting reassembly, which are discarded if the rest do not arrive in time.
-        let pile_row = |pile: &Pile| {
+        let pile_row = |pile: &ReassemblyBuffer| {
             let mut row = pile.due.since(self.state.now).0.to_le_bytes().to_vec();
             for part in &pile.parts {
                 let part = self.packet_row(part);
@@ -99,10 +99,10 @@ impl Engine {
         // separately.
         match &self.state.front {
             None => add(hasher, b""),
-            Some(Front::Packet(packet)) => add(hasher, &self.packet_row(packet)),
-            Some(Front::Timer(node)) => add(hasher, &node.0.to_le_bytes()),
-            Some(Front::Script) => add(hasher, b"script"),
-            Some(Front::End) => add(hasher, b"end"),
+            Some(ForcedTurn::Packet(packet)) => add(hasher, &self.packet_row(packet)),
+            Some(ForcedTurn::Timer(node)) => add(hasher, &node.0.to_le_bytes()),
+            Some(ForcedTurn::Script) => add(hasher, b"script"),
+            Some(ForcedTurn::End) => add(hasher, b"end"),
         }
         for (node, input) in &self.state.forced {
             add(hasher, format!("forced {} {input:?}", node.0).as_bytes());

@@ -15,14 +15,14 @@ use crate::base::{MessageId, Sort};
 
 /// The packets and actions to which a fault is restricted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Only {
+pub(crate) struct FaultFilter {
     /// The packets that the fault may affect, sorted.
     packets: Vec<MessageRef>,
     /// The sequence numbers of the actions that the fault may perform, sorted.
     deeds: Vec<u32>,
 }
 
-impl Only {
+impl FaultFilter {
     /// Returns whether the fault may affect `packet`.
     pub(super) fn may_touch(&self, packet: &MessageRef) -> bool {
         self.packets.binary_search(packet).is_ok()
@@ -45,7 +45,7 @@ impl Engine {
 
     /// Restricts a fault to the given packets and action numbers from now on.
     pub(super) fn hold_back(&mut self, slot: usize, packets: &[MessageRef], deeds: &[u32]) {
-        let mut only = Only { packets: packets.to_vec(), deeds: deeds.to_vec() };
+        let mut only = FaultFilter { packets: packets.to_vec(), deeds: deeds.to_vec() };
         only.packets.order();
         only.deeds.order();
         self.state.faults[slot].only = Some(Box::new(only));

@@ -10,7 +10,7 @@ use super::super::program::Program;
 use super::super::tape::{MessageRef, Tape};
 use super::super::topology::Topology;
 use super::super::trace::Trace;
-use super::{Ended, Engine, Front, Setup};
+use super::{Ended, Engine, ForcedTurn, Setup};
 use crate::base::{Duration, MessageId, NodeId, Sort, TrueTime};
 use crate::clocks::Oscillator;
 
@@ -143,7 +143,7 @@ impl Engine {
             is_last_hop: packet.next == packet.to,
         };
         let mut all: Vec<InFlight> = self.network.packets().map(show).collect();
-        if let Some(Front::Packet(packet)) = &self.state.front {
+        if let Some(ForcedTurn::Packet(packet)) = &self.state.front {
             all.push(show(packet));
         }
         all.order_by_key(|packet| (packet.message, packet.name.copy));

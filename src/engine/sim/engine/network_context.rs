@@ -1,11 +1,11 @@
 //! The engine's implementation of `NetworkContext`, which gives the network access to the faults, agents,
 //! event queue and trace.
 
-use super::super::agent::Tapped;
+use super::super::agent::Interception;
 use super::super::codec::FRAME_BYTES;
 use super::super::effects::Effects;
 use super::super::fault::Hop;
-use super::super::network::{Hopping, Network, NetworkContext};
+use super::super::network::{PendingHop, Network, NetworkContext};
 use super::super::node::Input;
 use super::super::packet::{FateEntry, Packet};
 use super::super::topology::Link;
@@ -14,7 +14,7 @@ use super::{Engine, FaultState, Pending, Scratch, Setup, State};
 use crate::base::{Duration, MessageId, NodeId, TrueTime};
 
 /// References to the parts of the engine that the network needs.
-pub(super) struct Surroundings<'a> {
+pub(super) struct EngineContext<'a> {
     setup: &'a Setup,
     state: &'a mut State,
     trace: &'a mut Trace,
@@ -33,13 +33,13 @@ impl Engine {
     /// Borrows the network and the rest of the engine separately. This runs for every packet, so the second
     /// part is kept to four references.
     #[inline]
-    pub(super) fn split(&mut self) -> (&mut Network, Surroundings<'_>) {
+    pub(super) fn split(&mut self) -> (&mut Network, EngineContext<'_>) {
         let Self { setup, state, network, trace, scratch, .. } = self;
-        (network, Surroundings { setup, state, trace, scratch })
+        (network, EngineContext { setup, state, trace, scratch })
     }
 }
 
-impl NetworkContext for Surroundings<'_> {
+impl NetworkContext for EngineContext<'_> {
     #[inline]
     fn now(&self) -> TrueTime {
         self.state.now
@@ -68,7 +68,7 @@ impl NetworkContext for Surroundings<'_> {
     }
 
     #[inline]
-    fn offer(&mut self, hopping: &mut Hopping, link: &Link) -> Option<u16> {
+    fn offer(&mut self, hopping: &mut PendingHop, link: &Link) -> Option<u16> {
         self.ask_faults(hopping, link);
         if self.scratch.touched.is_empty() { None } else { self.write_down(hopping) }
     }
@@ -81,7 +81,7 @@ impl NetworkContext for Surroundings<'_> {
         self.setup.faults[usize::from(slot)].entry.id
     }
 
-    fn overhear(&mut self, slot: u16, tapped: Tapped) {
+    fn overhear(&mut self, slot: u16, tapped: Interception) {
         self.hand_over(slot.into(), Input::Overheard(Box::new(tapped)), Duration::MICROSECOND);
     }
 
@@ -100,10 +100,10 @@ impl NetworkContext for Surroundings<'_> {
     }
 }
 
-impl Surroundings<'_> {
+impl EngineContext<'_> {
     /// Passes the packet through its remaining faults, stopping at the first whose effects must be applied
     /// immediately. The effects accumulate in `scratch`.
-    fn ask_faults(&mut self, hopping: &mut Hopping, link: &Link) {
+    fn ask_faults(&mut self, hopping: &mut PendingHop, link: &Link) {
         let Scratch { effects, touched, .. } = &mut *self.scratch;
         let packet = &hopping.packet;
         let (Some(id), Some(first)) = (packet.link, self.state.faults.first()) else { return };
@@ -156,7 +156,7 @@ impl Surroundings<'_> {
     ///
     /// Not inlined, to keep the per-packet loop short: most packets pass unaffected.
     #[inline(never)]
-    fn write_down(&mut self, hopping: &mut Hopping) -> Option<u16> {
+    fn write_down(&mut self, hopping: &mut PendingHop) -> Option<u16> {
         let Scratch { effects, touched, .. } = &mut *self.scratch;
         let last = touched.last()?.slot;
         // Usually the faults only added a delay or a note, so recording fate entries is all that is needed.

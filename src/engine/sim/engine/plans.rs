@@ -6,11 +6,11 @@
 use lightcone_words::say;
 
 use super::super::context::Command;
-use super::super::network::{Barrier, Wall};
+use super::super::network::{Barrier, BarrierScope};
 use super::super::node::NodeStatus;
 use super::super::packet::{FateEntry, FateUnit, Outcome, Packet};
 use super::super::tape::Act;
-use super::super::tape::planned::{Disruption, Planned};
+use super::super::tape::planned::{PlannedFaultKind, PlannedFault};
 use super::super::trace::{SpanKind, Trace};
 use super::acts::MAX_DELAY;
 use super::{Engine, Pending, State};
@@ -22,7 +22,7 @@ const MAX_PLANS: usize = 1_000;
 /// A planned fault together with its progress in the run.
 #[derive(Clone, Debug)]
 pub(crate) struct Plan {
-    planned: Planned,
+    planned: PlannedFault,
     progress: Progress,
 }
 
@@ -44,7 +44,7 @@ impl Plan {
 
     /// Describes the plan for the state digest, or returns `None` if it can have no further effect.
     pub(super) fn row(&self, now: TrueTime) -> Option<String> {
-        let Planned { from, until, fault } = &self.planned;
+        let PlannedFault { from, until, fault } = &self.planned;
         let progress = match self.progress {
             Progress::Waiting if now < *until => "waiting".to_owned(),
             Progress::Aimed(node) => node.0.to_string(),
@@ -57,16 +57,16 @@ impl Plan {
 
 impl Engine {
     /// Checks that a planned fault has valid nodes and times, and that the run has room for another.
-    pub(super) fn check_plan(&self, Planned { from, until, fault }: &Planned) -> Result<(), String> {
+    pub(super) fn check_plan(&self, PlannedFault { from, until, fault }: &PlannedFault) -> Result<(), String> {
         let (nodes, longest) = match *fault {
-            Disruption::Isolate { node, .. }
-            | Disruption::Traitor { node, .. }
-            | Disruption::Faces { node, .. } => ([Some(node), None], Duration::ZERO),
-            Disruption::Cut { from, to } => ([Some(from), Some(to)], Duration::ZERO),
-            Disruption::Ambush { after: time } | Disruption::Stragglers { most: time } => ([None; 2], time),
-            Disruption::Late { message, by } => ([Some(message.from), Some(message.to)], by),
-            Disruption::Slow { least, most, .. } => ([None; 2], least.max(most)),
-            Disruption::Crash { node, down, .. } => ([Some(node), None], down.unwrap_or_default()),
+            PlannedFaultKind::Isolate { node, .. }
+            | PlannedFaultKind::Traitor { node, .. }
+            | PlannedFaultKind::Faces { node, .. } => ([Some(node), None], Duration::ZERO),
+            PlannedFaultKind::Cut { from, to } => ([Some(from), Some(to)], Duration::ZERO),
+            PlannedFaultKind::Ambush { after: time } | PlannedFaultKind::Stragglers { most: time } => ([None; 2], time),
+            PlannedFaultKind::Late { message, by } => ([Some(message.from), Some(message.to)], by),
+            PlannedFaultKind::Slow { least, most, .. } => ([None; 2], least.max(most)),
+            PlannedFaultKind::Crash { node, down, .. } => ([Some(node), None], down.unwrap_or_default()),
         };
         if let Some(id) = nodes.into_iter().flatten().find(|node| !self.network.has(*node)) {
             return Err(say!("refused.no-node", id, last = self.setup.nodes.len() - 1));
@@ -78,25 +78,25 @@ impl Engine {
             return Err(say!("refused.plans", most = MAX_PLANS));
         }
         match *fault {
-            Disruption::Cut { from, to } => self.ends(from, to),
-            Disruption::Isolate { node, .. } => self.check_group(&[node]),
+            PlannedFaultKind::Cut { from, to } => self.ends(from, to),
+            PlannedFaultKind::Isolate { node, .. } => self.check_group(&[node]),
             _ => Ok(()),
         }
     }
 
     /// Adds a fault that [`Self::check_plan`] has accepted.
-    pub(super) fn plan(&mut self, planned: &Planned) {
+    pub(super) fn plan(&mut self, planned: &PlannedFault) {
         let (place, now) = (self.state.plans.len(), self.state.now);
         self.state.plans.push(Plan { planned: planned.clone(), progress: Progress::Waiting });
         match planned.fault {
             // Apply it immediately, so that a cut at time zero also blocks the programs' start-up messages.
-            Disruption::Isolate { .. } | Disruption::Cut { .. } if planned.from <= now => {
+            PlannedFaultKind::Isolate { .. } | PlannedFaultKind::Cut { .. } if planned.from <= now => {
                 self.plan_is_due(place);
             }
-            Disruption::Isolate { .. } | Disruption::Cut { .. } | Disruption::Crash { sends: None, .. } => {
+            PlannedFaultKind::Isolate { .. } | PlannedFaultKind::Cut { .. } | PlannedFaultKind::Crash { sends: None, .. } => {
                 self.wake_plan(place, planned.from);
             }
-            Disruption::Traitor { .. } | Disruption::Faces { .. } => {
+            PlannedFaultKind::Traitor { .. } | PlannedFaultKind::Faces { .. } => {
                 self.state.nodes.iter_mut().for_each(|node| node.treason.push(planned.clone()));
             }
             // The other kinds are triggered by a turn or a message.
@@ -110,10 +110,10 @@ impl Engine {
 
     /// Starts the planned fault with the given index, or ends it if it is active.
     pub(super) fn plan_is_due(&mut self, place: usize) {
-        let Plan { planned: Planned { until, fault, .. }, progress } = self.state.plans[place].clone();
+        let Plan { planned: PlannedFault { until, fault, .. }, progress } = self.state.plans[place].clone();
         self.state.plans[place].progress = Progress::Over;
         match (progress, fault) {
-            (Progress::Lasting(span), Disruption::Crash { node, .. }) if self.outage(node) == Some(span) => {
+            (Progress::Lasting(span), PlannedFaultKind::Crash { node, .. }) if self.outage(node) == Some(span) => {
                 _ = self.carry_out(&Act::Restart(node), "script");
             }
             (Progress::Lasting(span), _) => {
@@ -124,22 +124,22 @@ impl Engine {
                 }
             }
             _ if self.state.now >= until => {}
-            (Progress::Aimed(node), _) => self.cut_as_planned(place, Wall::Group(vec![node]), false),
-            (_, Disruption::Isolate { node, one_way }) => {
-                self.cut_as_planned(place, Wall::Group(vec![node]), one_way);
+            (Progress::Aimed(node), _) => self.cut_as_planned(place, BarrierScope::Group(vec![node]), false),
+            (_, PlannedFaultKind::Isolate { node, one_way }) => {
+                self.cut_as_planned(place, BarrierScope::Group(vec![node]), one_way);
             }
-            (_, Disruption::Cut { from, to }) => self.cut_as_planned(place, Wall::Link(from, to), false),
-            (_, Disruption::Crash { node, down, .. }) => self.crash_as_planned(place, node, down),
+            (_, PlannedFaultKind::Cut { from, to }) => self.cut_as_planned(place, BarrierScope::Link(from, to), false),
+            (_, PlannedFaultKind::Crash { node, down, .. }) => self.crash_as_planned(place, node, down),
             _ => {}
         }
     }
 
     /// Starts a planned cut or partition. Each gets its own barrier, so that ending one does not heal another
     /// around the same node.
-    fn cut_as_planned(&mut self, place: usize, what: Wall, one_way: bool) {
+    fn cut_as_planned(&mut self, place: usize, what: BarrierScope, one_way: bool) {
         let span = match &what {
-            Wall::Link(from, to) => self.begin_span(SpanKind::Cut, vec![*from, *to], one_way),
-            Wall::Group(group) => self.begin_span(SpanKind::Partition, group.clone(), one_way),
+            BarrierScope::Link(from, to) => self.begin_span(SpanKind::Cut, vec![*from, *to], one_way),
+            BarrierScope::Group(group) => self.begin_span(SpanKind::Partition, group.clone(), one_way),
         };
         self.network.barriers.push(Barrier { what, one_way, span, since: self.state.now, by: "script" });
         self.state.plans[place].progress = Progress::Lasting(span);
@@ -167,7 +167,7 @@ impl Engine {
     /// Returns whether a planned fault has crashed `node` permanently.
     pub(super) fn is_stopped(&self, node: NodeId) -> bool {
         let outage = self.outage(node).map(Progress::Lasting);
-        let stops = |plan: &Plan| matches!(plan.planned.fault, Disruption::Crash { down: None, .. });
+        let stops = |plan: &Plan| matches!(plan.planned.fault, PlannedFaultKind::Crash { down: None, .. });
         self.state.plans.iter().any(|plan| stops(plan) && Some(plan.progress) == outage)
     }
 
@@ -192,13 +192,13 @@ impl Engine {
             let plan = &mut self.state.plans[place];
             match plan.planned.fault {
                 _ if !plan.is_waiting_at(now) => {}
-                Disruption::Stragglers { most } if is_broadcast => {
+                PlannedFaultKind::Stragglers { most } if is_broadcast => {
                     let cause = Cause { from: id, to: id, nth: now.0, copy: 0, hop: 0 };
                     let mut draw = Chance::new(self.setup.seed, "plan").draw("straggler", cause);
                     let (_, to) = sends[draw.below(sends.len() as u64) as usize];
                     self.state.straggler = Some((id, to, Duration(draw.between(0, most.0))));
                 }
-                Disruption::Ambush { after } if is_broadcast => {
+                PlannedFaultKind::Ambush { after } if is_broadcast => {
                     plan.progress = Progress::Aimed(id);
                     if after == Duration::ZERO {
                         self.plan_is_due(place);
@@ -206,7 +206,7 @@ impl Engine {
                         self.wake_plan(place, now + after);
                     }
                 }
-                Disruption::Crash { node, sends: Some(done), .. } if node == id && torn.is_none() => {
+                PlannedFaultKind::Crash { node, sends: Some(done), .. } if node == id && torn.is_none() => {
                     torn = sends.get(usize::from(done)).map(|(commands, _)| (place, *commands));
                 }
                 _ => {}
@@ -226,12 +226,12 @@ impl State {
         let (mut slow, mut single) = (0, straggler.map_or(0, |(_, _, by)| by.0));
         for plan in self.plans.iter().filter(|plan| plan.is_waiting_at(self.now)) {
             match &plan.planned.fault {
-                Disruption::Slow { kind, least, most } if label == Some(kind) => {
+                PlannedFaultKind::Slow { kind, least, most } if label == Some(kind) => {
                     let cause =
                         Cause { from: packet.from, to: packet.to, nth: packet.nth.into(), copy: 0, hop: 0 };
                     slow = Chance::new(seed, "plan").draw("slow", cause).between(least.0, most.max(least).0);
                 }
-                Disruption::Late { message, by } if packet.is_named(*message) => single = by.0,
+                PlannedFaultKind::Late { message, by } if packet.is_named(*message) => single = by.0,
                 _ => {}
             }
         }

@@ -21,9 +21,9 @@ const MAX_LINKED: usize = 64;
 
 /// A placeholder program that does nothing.
 #[derive(Clone, Serialize)]
-struct Still;
+struct NoOpProgram;
 
-impl Program for Still {
+impl Program for NoOpProgram {
     fn message(&mut self, _: NodeId, _: &Incoming<'_>, _: &mut Context<'_>) {}
 
     fn explain(&self, _: &Incoming<'_>) -> Option<serde_json::Value> {
@@ -65,7 +65,7 @@ impl Engine {
         let setup = Setup {
             nodes,
             topology,
-            spawn: Arc::new(|_| Box::new(Still)),
+            spawn: Arc::new(|_| Box::new(NoOpProgram)),
             script: Script::default(),
             seed: Seed(0),
             faults: Vec::new(),

@@ -12,9 +12,9 @@ use super::super::node::{Input, Node};
 use super::super::packet::Packet;
 use super::super::queue::Queue;
 use super::super::tape::Act;
-use super::super::trace::Place;
-use super::agents::Guest;
-use super::fault_filter::Only;
+use super::super::trace::TracePosition;
+use super::agents::AgentNode;
+use super::fault_filter::FaultFilter;
 use super::plans::Plan;
 use super::{Ended, FaultSetting, Setup};
 use crate::base::{Chance, Duration, EventId, MessageId, NodeId, TrueTime};
@@ -23,7 +23,7 @@ use crate::base::{Chance, Duration, EventId, MessageId, NodeId, TrueTime};
 pub(crate) struct Snapshot {
     pub(super) state: State,
     pub(super) network: Network,
-    pub(super) place: Place,
+    pub(super) place: TracePosition,
 }
 
 impl Snapshot {
@@ -43,7 +43,7 @@ pub(crate) struct State {
     /// The time at which the run ends: the scene's end time, or earlier if the monitor finishes the run.
     pub(crate) horizon: TrueTime,
     /// What the user has selected to happen next, if anything.
-    pub(crate) front: Option<Front>,
+    pub(crate) front: Option<ForcedTurn>,
     /// Commands and forced timeouts, which are delivered to their nodes in this order before anything else
     /// happens.
     pub(crate) forced: Vec<(NodeId, Input)>,
@@ -64,7 +64,7 @@ pub(crate) struct State {
     /// The `(sender, receiver, extra delay)` of the message chosen to be delayed in the current turn, if any.
     pub(crate) straggler: Option<(NodeId, NodeId, Duration)>,
     /// The nodes that faults have added. Their IDs follow those of the scene's nodes.
-    pub(crate) guests: Vec<Guest>,
+    pub(crate) guests: Vec<AgentNode>,
     /// The pending inputs of agent nodes, keyed by their sequence number in the event queue.
     pub(crate) for_agents: BTreeMap<u64, Input>,
     /// The claimed sender of each spoofed message.
@@ -129,7 +129,7 @@ pub(crate) struct FaultState {
     /// The number of actions, such as crashes, that the fault has attempted.
     pub(crate) deeds: u32,
     /// The packets and actions to which the fault is restricted, or `None` if it is unrestricted.
-    pub(crate) only: Option<Box<Only>>,
+    pub(crate) only: Option<Box<FaultFilter>>,
 }
 
 /// An entry in the engine's event queue.
@@ -160,7 +160,7 @@ pub(crate) enum Pending {
 
 /// What the user has selected to happen in the next turn.
 #[derive(Clone, Debug)]
-pub(crate) enum Front {
+pub(crate) enum ForcedTurn {
     Packet(Box<Packet>),
     Timer(NodeId),
     Script,

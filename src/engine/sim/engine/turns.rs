@@ -4,13 +4,13 @@
 use lightcone_words::{say, translated};
 
 use super::super::network::Delivery;
-use super::super::node::{Given, Input, NodeStatus};
+use super::super::node::{TurnInput, Input, NodeStatus};
 use super::super::packet::{FateEntry, FateUnit, Outcome, Packet};
 use super::super::program::Incoming;
 use super::super::script::ScriptStep;
 use super::super::trace::{EventKind, LogLine, NewEvent};
 use super::super::{Work, WorkKind};
-use super::{Ended, Engine, Front, Pending, Turn};
+use super::{Ended, Engine, ForcedTurn, Pending, Turn};
 use crate::base::{Duration, MessageId, NodeId, TrueTime};
 
 /// The number of turns between checks of the trace's memory use.
@@ -25,9 +25,9 @@ impl Engine {
         }
         let before = self.turns();
         let chosen = match self.state.front {
-            Some(Front::Timer(node)) => Some(Front::Timer(node)),
-            Some(Front::End) => Some(Front::End),
-            Some(Front::Packet(_) | Front::Script) | None => None,
+            Some(ForcedTurn::Timer(node)) => Some(ForcedTurn::Timer(node)),
+            Some(ForcedTurn::End) => Some(ForcedTurn::End),
+            Some(ForcedTurn::Packet(_) | ForcedTurn::Script) | None => None,
         };
         let mut has_happened = false;
         while self.turns() == before {
@@ -133,17 +133,17 @@ impl Engine {
     }
 
     /// Processes the item that the user selected, ahead of the queue. Returns whether it was stale.
-    fn bring_forward(&mut self, front: Front) -> Result<bool, Ended> {
+    fn bring_forward(&mut self, front: ForcedTurn) -> Result<bool, Ended> {
         match front {
-            Front::End => return self.come_to_end(Ended::Horizon),
-            Front::Packet(packet) => self.rush(*packet),
-            Front::Script => {
+            ForcedTurn::End => return self.come_to_end(Ended::Horizon),
+            ForcedTurn::Packet(packet) => self.rush(*packet),
+            ForcedTurn::Script => {
                 let Some((at, place)) = self.next_of_script() else { return Ok(true) };
                 self.advance(at);
                 self.state.script_ahead.push(place);
                 self.script_step(place);
             }
-            Front::Timer(node) => {
+            ForcedTurn::Timer(node) => {
                 let node_state = &self.state.nodes[node.index()];
                 let Some(place) = node_state.earliest_timer() else { return Ok(true) };
                 self.advance(node_state.timers[place].at);
@@ -427,7 +427,7 @@ impl Engine {
                 let incoming = Incoming::new(bytes.unwrap_or_else(|| self.trace.payload(message)), codec)
                     .named(self.trace.message_ref(message, copy));
                 let node = &mut self.state.nodes[id.index()];
-                let given = Given::Message(from, &incoming);
+                let given = TurnInput::Message(from, &incoming);
                 node.take(id, &given, at, self.chance, &mut self.scratch.outbox);
                 let is_garbled = incoming.is_garbled();
                 self.do_as_asked(id);
@@ -439,14 +439,14 @@ impl Engine {
             Input::Timer(timer) => {
                 let (kind, word, number) = (EventKind::Timer, &timer.name, Some(timer.nth));
                 self.trace.event(NewEvent { kind, node: id, at, message: None, word, number });
-                self.give(id, &Given::Timer(&timer));
+                self.give(id, &TurnInput::Timer(&timer));
             }
             Input::Overheard(tapped) => self.overhear(id, &tapped),
-            Input::Asked(order) => self.give(id, &Given::Order(&order)),
+            Input::Asked(order) => self.give(id, &TurnInput::Order(&order)),
             Input::Order(place) => {
                 let setup = std::sync::Arc::clone(&self.setup);
                 if let (_, ScriptStep::Order(_, order)) = &setup.script.steps[place as usize] {
-                    self.give(id, &Given::Order(order));
+                    self.give(id, &TurnInput::Order(order));
                 }
             }
         }

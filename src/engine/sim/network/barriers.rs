@@ -6,7 +6,7 @@ use crate::sim::topology::Link;
 /// An active link cut or network partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Barrier {
-    pub(crate) what: Wall,
+    pub(crate) what: BarrierScope,
     pub(crate) one_way: bool,
     pub(crate) span: SpanId,
     pub(crate) since: TrueTime,
@@ -16,7 +16,7 @@ pub(crate) struct Barrier {
 
 /// The link or node group that a barrier blocks.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Wall {
+pub(crate) enum BarrierScope {
     /// The link between two nodes.
     Link(NodeId, NodeId),
     /// All links between these nodes and the others.
@@ -27,11 +27,11 @@ impl Barrier {
     /// Returns whether the barrier blocks packets on `link`.
     pub(super) fn stops(&self, link: &Link) -> bool {
         match &self.what {
-            Wall::Link(from, to) => {
+            BarrierScope::Link(from, to) => {
                 let ahead = link.from == *from && link.to == *to;
                 ahead || (!self.one_way && link.from == *to && link.to == *from)
             }
-            Wall::Group(group) => {
+            BarrierScope::Group(group) => {
                 let (from, to) = (group.contains(&link.from), group.contains(&link.to));
                 (from && !to) || (!self.one_way && to && !from)
             }
@@ -41,16 +41,16 @@ impl Barrier {
     /// Returns whether `node` is an end of the cut link or a member of the partitioned group.
     pub(super) fn names(&self, node: NodeId) -> bool {
         match &self.what {
-            Wall::Link(from, to) => [*from, *to].contains(&node),
-            Wall::Group(group) => group.contains(&node),
+            BarrierScope::Link(from, to) => [*from, *to].contains(&node),
+            BarrierScope::Group(group) => group.contains(&node),
         }
     }
 
     /// Returns the name under which the trace records packets lost at this barrier.
     pub(crate) fn name(&self) -> &'static str {
         match self.what {
-            Wall::Link(..) => "cut",
-            Wall::Group(_) => "partition",
+            BarrierScope::Link(..) => "cut",
+            BarrierScope::Group(_) => "partition",
         }
     }
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
-use super::{Barrier, Network, Wall};
+use super::{Barrier, Network, BarrierScope};
 use crate::base::{Duration, LinkId, MessageId, NodeId, Sort, SpanId, TrueTime};
 use crate::sim::packet::Packet;
 use crate::sim::script::Script;
@@ -122,7 +122,7 @@ impl Network {
     }
 
     /// Adds a barrier without a recorded span or start time, for reachability checks.
-    pub(crate) fn raise(&mut self, what: Wall, one_way: bool) {
+    pub(crate) fn raise(&mut self, what: BarrierScope, one_way: bool) {
         self.barriers.push(Barrier { what, one_way, span: SpanId(0), since: TrueTime::ZERO, by: "script" });
     }
 

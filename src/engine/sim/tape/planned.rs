@@ -8,13 +8,13 @@ use crate::base::{Duration, NodeId, TrueTime};
 
 /// A scheduled fault with its time window.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Planned {
+pub struct PlannedFault {
     /// The start of the fault's time window.
     pub from: TrueTime,
     /// The exclusive end of the fault's time window.
     pub until: TrueTime,
     /// What the fault does during its window.
-    pub fault: Disruption,
+    pub fault: PlannedFaultKind,
 }
 
 /// What a [`Planned`] fault does.
@@ -22,7 +22,7 @@ pub struct Planned {
 /// Shared links depend on the order of the variants and their fields, so add new ones only at the end.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Disruption {
+pub enum PlannedFaultKind {
     /// A node is cut off from all others.
     Isolate {
         /// The node to isolate.
@@ -96,7 +96,7 @@ pub enum Disruption {
     },
 }
 
-impl Disruption {
+impl PlannedFaultKind {
     /// Returns whether this is a Byzantine behaviour, which the programs implement rather than the engine.
     pub const fn is_treason(&self) -> bool {
         matches!(self, Self::Traitor { .. } | Self::Faces { .. })
@@ -104,6 +104,6 @@ impl Disruption {
 }
 
 /// Returns the planned faults whose time window contains `at`.
-pub(crate) fn in_force(plans: &[Planned], at: TrueTime) -> impl Iterator<Item = &Disruption> {
+pub(crate) fn in_force(plans: &[PlannedFault], at: TrueTime) -> impl Iterator<Item = &PlannedFaultKind> {
     plans.iter().filter(move |plan| (plan.from..plan.until).contains(&at)).map(|plan| &plan.fault)
 }

@@ -59,7 +59,7 @@ pub struct StatedClocks<'a> {
 
 /// The extra trace data of an imported log.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Foreign {
+pub(super) struct LogData {
     lines: Column<u32>,
     /// The wall-clock reading of each event. Empty if the log records none.
     walls: Column<i64>,
@@ -80,7 +80,7 @@ pub(super) struct Foreign {
 
 impl Packed for (EventId, u16, u32) {}
 
-impl Foreign {
+impl LogData {
     /// Serialises the log data and appends it to `bytes`.
     pub(super) fn pack(&self, bytes: &mut Vec<u8>) {
         let Self { lines, walls, more, more_up_to, suspects, clocks, counts, fields, values } = self;

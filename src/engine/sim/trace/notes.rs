@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{NONE, Trace};
 use crate::base::{EventId, NodeId, TrueTime};
-use crate::sim::note::{Call, Note, NoteKind, Remark};
+use crate::sim::note::{Call, Note, NoteKind, NoteCommand};
 use crate::sim::word::Label;
 
 /// All notes in order of their start (`rows`), and the indices of the finished ones in order of their end
@@ -111,17 +111,17 @@ impl Trace {
     }
 
     /// Records the start or end of a program's span, belief or client operation.
-    pub(crate) fn remark(&mut self, node: NodeId, at: TrueTime, remark: &Remark) {
+    pub(crate) fn remark(&mut self, node: NodeId, at: TrueTime, remark: &NoteCommand) {
         match remark {
-            Remark::Begin(kind, label) if self.open_note(node, *kind, label).is_some() => {}
-            Remark::Begin(kind, label) => self.begin_note(node, at, *kind, label, None),
-            Remark::Call(call, kind, label) => self.begin_note(node, at, *kind, label, Some(*call)),
-            Remark::End(kind, label) => {
+            NoteCommand::Begin(kind, label) if self.open_note(node, *kind, label).is_some() => {}
+            NoteCommand::Begin(kind, label) => self.begin_note(node, at, *kind, label, None),
+            NoteCommand::Call(call, kind, label) => self.begin_note(node, at, *kind, label, Some(*call)),
+            NoteCommand::End(kind, label) => {
                 while let Some(place) = self.open_note(node, *kind, label) {
                     self.end_note(place, at, None);
                 }
             }
-            Remark::Swap(call, key, values) => {
+            NoteCommand::Swap(call, key, values) => {
                 let place = self.mark.notes as usize;
                 self.begin_note(
                     node,
@@ -135,8 +135,8 @@ impl Trace {
                         self.words.place_of_text(&format!("[{},{}]", values[0], values[1]));
                 }
             }
-            Remark::Answer(call, value) => self.end_operation(node, at, *call, *value, false),
-            Remark::Refuse(call) => self.end_operation(node, at, *call, None, true),
+            NoteCommand::Answer(call, value) => self.end_operation(node, at, *call, *value, false),
+            NoteCommand::Refuse(call) => self.end_operation(node, at, *call, None, true),
         }
     }
 

@@ -2,7 +2,7 @@
 //!
 //! This is not a file format. Both ends run the same build, so rows are not checked for consistency.
 
-use super::{EventTable, FateTable, Foreign, MessageTable, Trace, TurnTable};
+use super::{EventTable, FateTable, LogData, MessageTable, Trace, TurnTable};
 use crate::sim::codec::Codec;
 use crate::sim::packing::take;
 
@@ -26,7 +26,7 @@ macro_rules! packed {
             /// Deserialises a trace written by [`Self::pack`] from the front of `bytes`. Returns `None` if
             /// the input is truncated.
             pub fn unpack(bytes: &mut &[u8]) -> Option<Self> {
-                let foreign = Some(Box::new(Foreign::unpack(bytes)?));
+                let foreign = Some(Box::new(LogData::unpack(bytes)?));
                 let empty = Self::of_log(take(bytes)?);
                 Some(Self { $($field: take(bytes)?,)* $($table: <$type>::unpack(bytes)?,)* foreign, ..empty })
             }

@@ -6,15 +6,15 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use crate::sim::column::{Bytes, BytesAt};
+use crate::sim::column::{ByteArena, BytesAt};
 use crate::sim::word::Word;
 
 /// A table of interned strings, to which other tables refer by index.
 #[derive(Clone, Debug)]
-pub(super) struct Words {
+pub(super) struct StringTable {
     words: Vec<Text>,
     /// The bytes of the strings that were created at run time.
-    texts: Bytes,
+    texts: ByteArena,
     /// The index of each string that is deduplicated.
     places: BTreeMap<Word, u32>,
     /// A cache of the indices of static strings, keyed by address. Programs and faults use the same few
@@ -53,11 +53,11 @@ const MAX_REPEATED: usize = 1 << 12;
 /// The maximum length in bytes of a run-time string that is deduplicated.
 const REPEATED_LONGEST: usize = 64;
 
-impl Default for Words {
+impl Default for StringTable {
     fn default() -> Self {
         Self {
             words: Vec::new(),
-            texts: Bytes::default(),
+            texts: ByteArena::default(),
             places: BTreeMap::new(),
             recent: [Recent::default(); RECENT],
             recent_texts: [0; RECENT],
@@ -65,13 +65,13 @@ impl Default for Words {
     }
 }
 
-impl Serialize for Words {
+impl Serialize for StringTable {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
         to.collect_seq((0..self.words.len() as u32).map(|place| self.get(place)))
     }
 }
 
-impl<'de> Deserialize<'de> for Words {
+impl<'de> Deserialize<'de> for StringTable {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         let mut all = Self::default();
         for row in Vec::<&str>::deserialize(from)? {
@@ -81,7 +81,7 @@ impl<'de> Deserialize<'de> for Words {
     }
 }
 
-impl Words {
+impl StringTable {
     /// Interns `word` and returns its index.
     #[inline]
     pub(super) fn place(&mut self, word: &Word) -> u32 {
@@ -185,7 +185,7 @@ mod tests {
 
     #[test]
     fn equal_static_and_dynamic_strings_share_an_index() {
-        let mut all = Words::default();
+        let mut all = StringTable::default();
         let words = ["pull", "reply", "ack", "gossip", "a", "b", "c", "d", "e", "f"];
         let places: Vec<u32> = words.iter().map(|word| all.place_of_static(word)).collect();
         assert_eq!(words.iter().map(|word| all.place_of_static(word)).collect::<Vec<_>>(), places);
@@ -198,7 +198,7 @@ mod tests {
 
     #[test]
     fn strings_beyond_the_deduplication_limit_are_still_stored() {
-        let mut all = Words::default();
+        let mut all = StringTable::default();
         let word = |nth: u32| "long ".repeat(nth as usize % 20) + &nth.to_string();
         let places: Vec<u32> =
             (0..2 * MAX_REPEATED as u32).map(|nth| all.place_of_text(&word(nth))).collect();

@@ -3,13 +3,13 @@
 
 use super::table::{EventRow, EventTable, FateRow, FateTable, MessageRow, MessageTable, TurnRow, TurnTable};
 use super::{
-    EventKind, LastEvent, LogLine, Mark, NONE, NewEvent, Notes, Place, Readings, ReceivedCopy, Span, Trace,
-    Words, link_number, some,
+    EventKind, LastEvent, LogLine, Mark, NONE, NewEvent, Notes, TracePosition, Readings, ReceivedCopy, Span, Trace,
+    StringTable, link_number, some,
 };
 use crate::base::{EventId, MessageId, NodeId, SpanId, TrueTime};
 use crate::clocks::Oscillator;
 use crate::sim::codec::Codec;
-use crate::sim::column::Bytes;
+use crate::sim::column::ByteArena;
 use crate::sim::packet::FateEntry;
 
 impl Trace {
@@ -20,11 +20,11 @@ impl Trace {
             names,
             cast: &[],
             is_verbatim: false,
-            words: Words::default(),
+            words: StringTable::default(),
             mark: Mark::default(),
             events: EventTable::default(),
             messages: MessageTable::default(),
-            bytes: Bytes::default(),
+            bytes: ByteArena::default(),
             fates: FateTable::default(),
             copies: Vec::new(),
             spans: Vec::new(),
@@ -289,12 +289,12 @@ impl Trace {
     }
 
     /// Returns the trace's current position, so that it can be restored later.
-    pub(crate) fn place(&self) -> Place {
-        Place { mark: self.mark, last_of: self.last_of.clone(), open_notes: self.open_notes.clone() }
+    pub(crate) fn place(&self) -> TracePosition {
+        TracePosition { mark: self.mark, last_of: self.last_of.clone(), open_notes: self.open_notes.clone() }
     }
 
     /// Seeks backward or forward to a saved position, whose data must not have been discarded.
-    pub(crate) fn wind(&mut self, place: &Place) {
+    pub(crate) fn wind(&mut self, place: &TracePosition) {
         assert!(place.mark.events as usize <= self.events.len(), "a place is kept only while its events are");
         self.mark = place.mark;
         self.last_of.clone_from(&place.last_of);

@@ -1,13 +1,13 @@
 //! Parses labels and titles, and finds text inside a label that looks like a statement.
 
-use super::{Deed, INSIDE_QUOTES, Reader, What, Wrong};
+use super::{ParsedAction, INSIDE_QUOTES, Reader, ParsedActionKind, LineError};
 
 /// The maximum number of separators, and of spaces, in a label after which a statement is looked for.
 const MAX_SIGNS: usize = 8;
 
 /// Finds the statements in `label` that follow `;`, `&`, `,` or `|`, and the labelled messages that follow a
 /// space. Yields the separator's character offset, the separator and the statement.
-pub(in crate::notation) fn statements_in(label: &str) -> impl Iterator<Item = (usize, char, Deed)> {
+pub(in crate::notation) fn statements_in(label: &str) -> impl Iterator<Item = (usize, char, ParsedAction)> {
     let find = |signs: &'static str| {
         label.char_indices().enumerate().filter(move |(_, (_, sign))| signs.contains(*sign)).take(MAX_SIGNS)
     };
@@ -15,7 +15,7 @@ pub(in crate::notation) fn statements_in(label: &str) -> impl Iterator<Item = (u
         let mut reader = Reader::new(label[at + 1..].chars());
         let deed = reader.deed().ok()?;
         let is_whole = match sign.is_whitespace() {
-            true => reader.has_text && matches!(deed.what, What::Message(_)),
+            true => reader.has_text && matches!(deed.what, ParsedActionKind::Message(_)),
             false => reader.has_text || reader.peek().is_none_or(|it| ";&".contains(it)),
         };
         is_whole.then_some((before, sign, deed))
@@ -23,14 +23,14 @@ pub(in crate::notation) fn statements_in(label: &str) -> impl Iterator<Item = (u
 }
 
 impl Reader {
-    pub(super) fn text_behind_colon(&mut self) -> Result<Option<String>, Wrong> {
+    pub(super) fn text_behind_colon(&mut self) -> Result<Option<String>, LineError> {
         self.has_text = self.take(":");
         self.label = (self.has_text && self.peek() != Some('"')).then(|| self.column());
         self.has_text.then(|| self.text()).transpose()
     }
 
     /// Parses the label after a colon, up to the next statement, a comment or the end of the line.
-    fn text(&mut self) -> Result<String, Wrong> {
+    fn text(&mut self) -> Result<String, LineError> {
         if self.peek() == Some('"') {
             return self.quoted();
         }
@@ -49,7 +49,7 @@ impl Reader {
     }
 
     /// Parses the rest of the line as text, treating `&` as an ordinary character.
-    pub(super) fn text_to_end(&mut self) -> Result<String, Wrong> {
+    pub(super) fn text_to_end(&mut self) -> Result<String, LineError> {
         if self.peek() == Some('"') {
             let text = self.quoted()?;
             return self.end(INSIDE_QUOTES).map(|()| text);

@@ -1,10 +1,10 @@
 //! Parses event names and `cut` lines.
 
-use super::{Line, Reader, Word, Wrong};
+use super::{Line, Reader, Word, LineError};
 
 impl Reader {
     /// Parses an optional event name in brackets. Empty brackets give `None`.
-    pub(super) fn event_name(&mut self) -> Result<Option<Word>, Wrong> {
+    pub(super) fn event_name(&mut self) -> Result<Option<Word>, LineError> {
         if !self.take("[") || self.take("]") {
             return Ok(None);
         }
@@ -18,7 +18,7 @@ impl Reader {
     }
 
     /// Parses the bracketed event names after a receiver, one for each copy of the message.
-    pub(super) fn event_names(&mut self) -> Result<Vec<Option<Word>>, Wrong> {
+    pub(super) fn event_names(&mut self) -> Result<Vec<Option<Word>>, LineError> {
         let mut names = Vec::new();
         while self.peek() == Some('[') {
             names.push(self.event_name()?);
@@ -27,7 +27,7 @@ impl Reader {
     }
 
     /// Reparses the line from `start` as a cut. Returns `None` if it does not begin with the word `cut`.
-    pub(super) fn cut(&mut self, start: usize) -> Option<Result<Line, Wrong>> {
+    pub(super) fn cut(&mut self, start: usize) -> Option<Result<Line, LineError>> {
         self.at = start;
         let advice = "a cut needs a name and, for each lane, the number of events inside it, as in `cut C: P 2, Q \
              1`";

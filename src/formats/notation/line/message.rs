@@ -1,13 +1,13 @@
 //! Parses the part of a message statement after the arrow.
 
-use super::{Message, Reader, What, Wrong};
+use super::{Message, Reader, ParsedActionKind, LineError};
 
 /// The maximum number of copies of a message that one receiver can get.
 const MAX_COPIES: usize = 8;
 
 impl Reader {
     /// Parses a message's receivers, delays and `as` name, and the cause and time of any loss.
-    pub(super) fn message(&mut self, arrives: bool) -> Result<What, Wrong> {
+    pub(super) fn message(&mut self, arrives: bool) -> Result<ParsedActionKind, LineError> {
         let mut message = self.receivers(Message::default(), arrives)?;
         if arrives && self.take_word("as") {
             message.name = Some(self.name()?);
@@ -35,12 +35,12 @@ impl Reader {
             }
             message.after = Some(self.number()?);
         }
-        Ok(What::Message(message))
+        Ok(ParsedActionKind::Message(message))
     }
 
     /// Parses a comma-separated list of receivers, each with its clock reading and delays. A word that does
     /// not follow a comma is not a receiver.
-    fn receivers(&mut self, mut message: Message, arrives: bool) -> Result<Message, Wrong> {
+    fn receivers(&mut self, mut message: Message, arrives: bool) -> Result<Message, LineError> {
         loop {
             let name = self.name()?;
             message.reached += usize::from(arrives);
@@ -54,7 +54,7 @@ impl Reader {
     }
 
     /// Parses a receiver's `+N` delays, one for each copy of the message.
-    fn times(&mut self, arrives: bool) -> Result<Vec<u32>, Wrong> {
+    fn times(&mut self, arrives: bool) -> Result<Vec<u32>, LineError> {
         let mut copies = Vec::new();
         while self.peek() == Some('+') {
             let column = self.column();

@@ -12,7 +12,7 @@ pub(in crate::notation) enum Line {
     Lanes(Vec<Word>),
     Pinned,
     Wait(u32),
-    Deeds(Vec<Deed>),
+    Deeds(Vec<ParsedAction>),
     /// A cut's name, and the number of events inside the cut for each listed lane.
     Cut(Word, Vec<(Word, usize)>),
 }
@@ -26,7 +26,7 @@ pub(in crate::notation) struct Word {
 
 /// A parsed statement, which describes one action of a lane.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::notation) struct Deed {
+pub(in crate::notation) struct ParsedAction {
     pub(in crate::notation) lane: Word,
     /// The name given to the statement's event in brackets, if any.
     pub(in crate::notation) name: Option<Word>,
@@ -34,7 +34,7 @@ pub(in crate::notation) struct Deed {
     pub(in crate::notation) span: Range<usize>,
     /// The lane's clock reading, as written in the source.
     pub(in crate::notation) reading: String,
-    pub(in crate::notation) what: What,
+    pub(in crate::notation) what: ParsedActionKind,
     pub(in crate::notation) text: String,
     pub(in crate::notation) spelling: Spelling,
 }
@@ -50,7 +50,7 @@ pub(in crate::notation) struct Spelling {
 
 /// The kind of a parsed action. Receivers are still identified by name.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::notation) enum What {
+pub(in crate::notation) enum ParsedActionKind {
     Event(EventKind),
     Message(Message),
     /// Receiving a message from outside the figure.

@@ -1,6 +1,6 @@
 //! Parses punctuation, keywords, names and numbers.
 
-use super::{MAX_INSTANTS, Reader, Word, Wrong};
+use super::{MAX_INSTANTS, Reader, Word, LineError};
 
 impl Reader {
     pub(super) fn column(&self) -> usize {
@@ -76,7 +76,7 @@ impl Reader {
         is_it
     }
 
-    pub(super) fn end(&mut self, advice: &str) -> Result<(), Wrong> {
+    pub(super) fn end(&mut self, advice: &str) -> Result<(), LineError> {
         if self.is_at_end() {
             return Ok(());
         }
@@ -86,7 +86,7 @@ impl Reader {
 
     /// Parses a name, which consists of letters, digits, `_`, `-`, `.`, `'` and `*`, or of any text in
     /// quotes.
-    pub(super) fn name(&mut self) -> Result<Word, Wrong> {
+    pub(super) fn name(&mut self) -> Result<Word, LineError> {
         let found = self.peek();
         let column = self.column();
         let text = match found {
@@ -111,7 +111,7 @@ impl Reader {
         Ok(Word { text, column })
     }
 
-    pub(super) fn names(&mut self) -> Result<Vec<Word>, Wrong> {
+    pub(super) fn names(&mut self) -> Result<Vec<Word>, LineError> {
         let mut names = vec![self.name()?];
         // Names may be separated by commas or just by spaces.
         while self.take(",") || self.peek().is_some_and(|it| it.is_alphanumeric() || it == '"') {
@@ -120,7 +120,7 @@ impl Reader {
         Ok(names)
     }
 
-    pub(super) fn quoted(&mut self) -> Result<String, Wrong> {
+    pub(super) fn quoted(&mut self) -> Result<String, LineError> {
         let column = self.column();
         self.at += 1;
         let from = self.at;
@@ -133,7 +133,7 @@ impl Reader {
         }
     }
 
-    pub(super) fn number(&mut self) -> Result<u32, Wrong> {
+    pub(super) fn number(&mut self) -> Result<u32, LineError> {
         self.peek();
         let (from, column) = (self.at, self.column());
         while self.letters.get(self.at).is_some_and(char::is_ascii_digit) {
@@ -146,7 +146,7 @@ impl Reader {
 
     /// Parses a clock reading up to the next space. A trailing colon or comma is excluded, because it starts
     /// the label or the next receiver.
-    pub(super) fn reading(&mut self) -> Result<String, Wrong> {
+    pub(super) fn reading(&mut self) -> Result<String, LineError> {
         let (from, column) = (self.at, self.column());
         while self.letters.get(self.at).is_some_and(|it| !it.is_whitespace()) {
             self.at += 1;

@@ -16,7 +16,7 @@ const BEHIND_HEAD: &str = "TB TD BT LR RL title showData";
 pub(super) type Lines<'t> = Vec<(u32, &'t str)>;
 
 /// A diagram that has been located but not parsed yet.
-pub(super) struct Found<'t> {
+pub(super) struct LocatedDiagram<'t> {
     pub(super) language: Language,
     pub(super) line: u32,
     /// The diagram's header line, if it is not a sequence diagram.
@@ -33,7 +33,7 @@ pub(super) struct Found<'t> {
     pub(super) is_framed: bool,
 }
 
-impl<'t> Found<'t> {
+impl<'t> LocatedDiagram<'t> {
     pub(super) fn new(language: Language, line: u32) -> Self {
         Self {
             language,
@@ -97,20 +97,20 @@ fn fence(line: &str) -> Option<Option<Language>> {
 }
 
 /// Locates all diagrams in `text`, including those that are not sequence diagrams.
-pub(super) fn all(text: &str) -> Vec<Found<'_>> {
-    let (mut all, mut is_open) = (Vec::<Found<'_>>::new(), false);
+pub(super) fn all(text: &str) -> Vec<LocatedDiagram<'_>> {
+    let (mut all, mut is_open) = (Vec::<LocatedDiagram<'_>>::new(), false);
     let (mut fenced, mut is_first, mut heading, mut title) = (None, true, "", "");
     // The terminator of the front matter or directive that is being skipped.
     let mut until = None;
     for (number, line) in lines(text).filter(|(_, line)| !line.is_empty()) {
-        let mut found = Found::of_head(number, line);
+        let mut found = LocatedDiagram::of_head(number, line);
         if let Some(language) = fence(line) {
             is_first = language.is_some() || is_first && all.is_empty();
             (fenced, is_open, title, until) = (language, false, "", None);
         } else if found.is_some() {
             until = None;
             // A comment or directive above `@startuml` is not a separate diagram.
-            let is_above = |it: &mut Found<'_>| is_open && it.language == Language::PlantUml && !it.is_framed;
+            let is_above = |it: &mut LocatedDiagram<'_>| is_open && it.language == Language::PlantUml && !it.is_framed;
             is_first |= all.pop_if(is_above).is_some();
         } else if let Some(open) = all.last_mut().filter(|_| is_open) {
             is_open = !open.ends_at(line);
@@ -125,11 +125,11 @@ pub(super) fn all(text: &str) -> Vec<Found<'_>> {
         } else if line.starts_with('#') {
             heading = if line.starts_with("# view:") { heading } else { line.trim_matches(['#', ' ']) };
         } else if is_first && !line.starts_with(['%', '\'']) && !["....", "----"].contains(&line) {
-            found = Found::of_first(number, line, fenced);
+            found = LocatedDiagram::of_first(number, line, fenced);
             is_first = found.is_some();
         }
         if let Some(found) = found {
-            all.push(Found { heading, title, is_first, ..found });
+            all.push(LocatedDiagram { heading, title, is_first, ..found });
             (is_open, is_first, title) = (true, false, "");
         }
     }

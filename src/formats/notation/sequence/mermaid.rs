@@ -4,7 +4,7 @@ use super::label::{plain, quoted, unquoted};
 use super::{ACTIVATION, Arrow, Block, LIFE, NUMBERS, Parsed, STYLE, Statement, first_word, is_among};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Way {
+enum ArrowDirection {
     Forward,
     Backward,
     Both,
@@ -13,11 +13,11 @@ enum Way {
 
 /// Mermaid's arrow tokens by direction, without the extra dash of their dotted variants. `-x` is tried last,
 /// because a name may contain it.
-const ARROWS: [(&str, Way); 4] = [
-    ("<<->> <<-->>", Way::Both),
-    (r"->> -> -) -|\ -|/ -\\ -//", Way::Forward),
-    (r"/|- \|- //- \\-", Way::Backward),
-    ("-x -X", Way::Lost),
+const ARROWS: [(&str, ArrowDirection); 4] = [
+    ("<<->> <<-->>", ArrowDirection::Both),
+    (r"->> -> -) -|\ -|/ -\\ -//", ArrowDirection::Forward),
+    (r"/|- \|- //- \\-", ArrowDirection::Backward),
+    ("-x -X", ArrowDirection::Lost),
 ];
 
 const BLOCKS: [(&str, Block); 5] = [
@@ -161,17 +161,17 @@ fn message(line: &str) -> Option<Vec<Statement>> {
     let mut arrows = ARROWS.iter().flat_map(|(signs, way)| signs.split(' ').map(move |sign| (sign, *way)));
     let ((left, right), way) = arrows.find_map(|(sign, way)| Some((ends.split_once(sign)?, way)))?;
     let right =
-        if way == Way::Backward { right.strip_prefix('-').unwrap_or(right) } else { right }.trim_start();
+        if way == ArrowDirection::Backward { right.strip_prefix('-').unwrap_or(right) } else { right }.trim_start();
     let bare = right.trim_start_matches(['+', '-']);
     // `()` joins an arrow to the middle of a lifeline.
     let left = id(left.trim_end_matches(['-', ' ']).trim_end_matches("()"))?;
     let receiver = id(bare.trim_start_matches("()"))?;
     let mut all = Vec::from([&left, &receiver].map(|id| Statement::Participant(id.clone(), None, 0)));
     all.extend((bare.len() < right.len()).then_some(ACTIVATION));
-    let (label, is_lost) = (text(label), way == Way::Lost);
+    let (label, is_lost) = (text(label), way == ArrowDirection::Lost);
     let arrow = Arrow { from: Some(left), to: vec![receiver], label, is_lost, is_parallel: false };
-    let back = Arrow { is_parallel: way == Way::Both, ..arrow.reversed() };
-    all.extend((way != Way::Backward).then_some(Statement::Arrow(arrow)));
-    all.extend(matches!(way, Way::Backward | Way::Both).then_some(Statement::Arrow(back)));
+    let back = Arrow { is_parallel: way == ArrowDirection::Both, ..arrow.reversed() };
+    all.extend((way != ArrowDirection::Backward).then_some(Statement::Arrow(arrow)));
+    all.extend(matches!(way, ArrowDirection::Backward | ArrowDirection::Both).then_some(Statement::Arrow(back)));
     Some(all)
 }

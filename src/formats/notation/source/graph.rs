@@ -3,9 +3,9 @@
 use lightcone_analysis::lettered::{self, Cut, Run};
 use lightcone_engine::sim::{EventKind, Trace};
 
-use crate::notation::lay::Next;
+use crate::notation::lay::PendingEvent;
 use crate::notation::line::Verb;
-use crate::notation::{Message, Script, What};
+use crate::notation::{Message, Script, LaneActionKind};
 
 /// An editable figure. Its nodes are the events in trace order, then the endpoints of time intervals, then
 /// any nodes that an edit adds.
@@ -116,14 +116,14 @@ impl Graph {
         Self { lanes: lanes.to_vec(), nodes, cuts, inserted: (0, 0), is_pinned }
     }
 
-    pub(super) fn of(script: &Script, trace: &Trace, origins: &[Next]) -> Self {
+    pub(super) fn of(script: &Script, trace: &Trace, origins: &[PendingEvent]) -> Self {
         let mut nodes: Vec<Node> = Vec::new();
         for (event, &origin) in trace.events().zip(origins) {
             let send = trace.cause_elsewhere(event).map_or(0, |send| send.0 as usize);
             let node = match origin {
-                Next::Deed(index) => Node::of_statement(script, index, role(script, index, send, &nodes)),
-                Next::Arrival { deed, lane, copy, .. } => {
-                    let What::Message(message) = &script.deeds[deed].what else {
+                PendingEvent::Deed(index) => Node::of_statement(script, index, role(script, index, send, &nodes)),
+                PendingEvent::Arrival { deed, lane, copy, .. } => {
+                    let LaneActionKind::Message(message) = &script.deeds[deed].what else {
                         unreachable!("only messages arrive")
                     };
                     let takes =
@@ -137,7 +137,7 @@ impl Graph {
             nodes.push(Node { at: lettered::column(trace.at(event)), ..node });
         }
         for (index, statement) in script.deeds.iter().enumerate() {
-            if let What::Named(verb @ (Verb::Begins | Verb::Ends), name) = &statement.what {
+            if let LaneActionKind::Named(verb @ (Verb::Begins | Verb::Ends), name) = &statement.what {
                 nodes.push(Node::of_statement(script, index, Role::Stretch(*verb, name.clone())));
             }
         }
@@ -185,14 +185,14 @@ impl Graph {
 fn role(script: &Script, index: usize, send: usize, earlier: &[Node]) -> Role {
     let statement = &script.deeds[index];
     match &statement.what {
-        What::Event(EventKind::Local) => Role::Local,
-        What::Event(kind) => Role::Other(*kind),
-        What::Message(message) => Role::Send(Outgoing::of(message)),
-        What::FromOutside => Role::FromOutside,
-        What::ToOutside => Role::ToOutside,
-        What::Named(Verb::Receives, _) => Role::Receive { send, is_inline: false },
-        What::Named(_, name) => {
-            let receives = What::Named(Verb::Receives, name.clone());
+        LaneActionKind::Event(EventKind::Local) => Role::Local,
+        LaneActionKind::Event(kind) => Role::Other(*kind),
+        LaneActionKind::Message(message) => Role::Send(Outgoing::of(message)),
+        LaneActionKind::FromOutside => Role::FromOutside,
+        LaneActionKind::ToOutside => Role::ToOutside,
+        LaneActionKind::Named(Verb::Receives, _) => Role::Receive { send, is_inline: false },
+        LaneActionKind::Named(_, name) => {
+            let receives = LaneActionKind::Named(Verb::Receives, name.clone());
             let is_receive = |node: &Node| {
                 node.lane == statement.lane
                     && node.statement.is_some_and(|index| script.deeds[index].what == receives)

@@ -5,11 +5,11 @@
 
 use std::collections::BTreeMap;
 
-use super::{Arrows, Said};
+use super::{Arrows, NameMention};
 
 impl Arrows<'_> {
     /// Adds the send-to-receive edges for all messages that share one ID.
-    pub(super) fn add_messages(&mut self, sends: &[Said], receives: &[Said]) {
+    pub(super) fn add_messages(&mut self, sends: &[NameMention], receives: &[NameMention]) {
         let log = self.log;
         let host = |event: u32| log.events[event as usize].host;
         let peer = |event: u32| log.events[event as usize].peer;
@@ -18,7 +18,7 @@ impl Arrows<'_> {
         for said in sends {
             sent.entry((host(said.event), peer(said.event))).or_default().push(said.event);
         }
-        let mut received: BTreeMap<(u16, Option<u16>), Vec<Said>> = BTreeMap::new();
+        let mut received: BTreeMap<(u16, Option<u16>), Vec<NameMention>> = BTreeMap::new();
         for said in receives {
             let own = host(said.event);
             let from = peer(said.event).filter(|&peer| peer != own && self.has_events[usize::from(peer)]);

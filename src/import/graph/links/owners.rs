@@ -1,19 +1,19 @@
 //! Resolves an ID that several events share, such as both sides of a call, or several servers that handled
 //! one message.
 
-use super::{Arrows, Key, Said};
+use super::{Arrows, Key, NameMention};
 use crate::log::Log;
 use crate::readers::spans::is_nobody;
 
 /// The events that share one ID in the same role.
 struct Owners<'a> {
-    in_file: &'a [Said],
+    in_file: &'a [NameMention],
     /// Sorted (host, sort key, event) triples. Empty unless several events share the ID.
     by_host: Vec<(u16, Key, u32)>,
 }
 
 impl<'a> Owners<'a> {
-    fn of(in_file: &'a [Said], arrows: &Arrows<'_>) -> Self {
+    fn of(in_file: &'a [NameMention], arrows: &Arrows<'_>) -> Self {
         let several = if in_file.len() > 1 { in_file } else { &[] };
         let mut by_host: Vec<_> = several.iter().map(|said| arrows.placed(said.event)).collect();
         by_host.sort_unstable();
@@ -45,7 +45,7 @@ impl Arrows<'_> {
 
     /// Adds edges from the events that have an ID to the servers that share the ID, and to the events that
     /// list it as a cause.
-    pub(super) fn add_causes(&mut self, others: &[Said], servers: &[Said], effects: &[Said]) {
+    pub(super) fn add_causes(&mut self, others: &[NameMention], servers: &[NameMention], effects: &[NameMention]) {
         let (others, serving) = (Owners::of(others, self), Owners::of(servers, self));
         for server in servers {
             if let Some(client) = others.first(server.event) {
@@ -68,7 +68,7 @@ impl Arrows<'_> {
     }
 
     /// Adds an edge from the end of each server span to the end of its client span.
-    pub(super) fn add_answers(&mut self, clients: &[Said], servers: &[Said]) {
+    pub(super) fn add_answers(&mut self, clients: &[NameMention], servers: &[NameMention]) {
         let (log, clients) = (self.log, Owners::of(clients, self));
         let stated = |event: u32| log.events[event as usize].stated;
         for end in servers.iter().map(|said| said.event) {

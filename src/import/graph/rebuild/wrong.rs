@@ -7,7 +7,7 @@
 //! propagated. Lines that are merely out of order have no repeated or missing counts, and are simply sorted.
 
 use super::Errors;
-use crate::log::{Log, Logged};
+use crate::log::{Log, LoggedEvent};
 
 /// Finds, reports and corrects isolated wrong clock entries.
 pub(super) fn mend(log: &mut Log, errors: &mut Errors) {
@@ -15,7 +15,7 @@ pub(super) fn mend(log: &mut Log, errors: &mut Errors) {
     for (event, logged) in (0_u32..).zip(&log.events) {
         lanes[usize::from(logged.host)].push(event);
     }
-    let own = |(event, logged): (u32, &Logged)| (usize::from(logged.host), log.count(event, logged.host));
+    let own = |(event, logged): (u32, &LoggedEvent)| (usize::from(logged.host), log.count(event, logged.host));
     let mut highest = vec![0; log.hosts.len()];
     (0_u32..).zip(&log.events).map(own).for_each(|(host, count)| highest[host] = count.max(highest[host]));
     for (host, events) in (0..).zip(&mut lanes) {

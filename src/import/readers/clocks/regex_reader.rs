@@ -60,7 +60,7 @@ pub(crate) fn read(expression: &Expression, part: Part<'_>, log: &mut Log) -> Re
 /// Parses events linked by IDs, by converting each match's named groups to a JSON object.
 fn read_by_names(expression: &Expression, part: Part<'_>, log: &mut Log) -> Result<(), BadLog> {
     let names: Vec<Option<&str>> = expression.regex.capture_names().collect();
-    let (mut place, mut objects) = (Place::start(part), Vec::new());
+    let (mut place, mut objects) = (LineCursor::start(part), Vec::new());
     matches::each(NAME, expression, part.text, |groups| {
         let value = |(at, name): (usize, &Option<&str>)| {
             let (from, to) = groups.get(at)?;
@@ -84,8 +84,8 @@ fn read_by_clocks(expression: &Expression, part: Part<'_>, log: &mut Log) -> Res
         (0..).zip(&names).filter_map(|(place, name)| Some((place, (*name)?))).collect();
     let mut walk = Walk {
         text: part.text,
-        clock: Place::start(part),
-        told: Place::start(part),
+        clock: LineCursor::start(part),
+        told: LineCursor::start(part),
         done: 0,
         why: Vec::new(),
     };
@@ -132,8 +132,8 @@ fn read_by_clocks(expression: &Expression, part: Part<'_>, log: &mut Log) -> Res
 /// A cursor over a text that reports the lines not covered by any event.
 struct Walk<'a> {
     text: &'a str,
-    clock: Place,
-    told: Place,
+    clock: LineCursor,
+    told: LineCursor,
     /// The byte offset up to which every line has been parsed as an event or reported.
     done: usize,
     /// Line numbers and error messages of the matches that were rejected as events.
@@ -174,12 +174,12 @@ impl Walk<'_> {
 }
 
 /// A byte offset in a text, with its line number.
-struct Place {
+struct LineCursor {
     at: usize,
     line: u32,
 }
 
-impl Place {
+impl LineCursor {
     fn start(part: Part<'_>) -> Self {
         Self { at: 0, line: part.line }
     }

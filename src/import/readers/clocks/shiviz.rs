@@ -63,12 +63,12 @@ impl<'a> Header<'a> {
 }
 
 /// The method for parsing events: a built-in two-line layout or a regular expression.
-enum Way {
+enum EventParser {
     Shape(Shape),
     Expression(Box<Expression>),
 }
 
-impl Way {
+impl EventParser {
     /// Selects the parser for an expression. The default expressions of ShiViz and GoVector use faster
     /// built-in parsers.
     fn of(parser: &str) -> Result<Self, BadLog> {
@@ -136,13 +136,13 @@ fn read_pieces(parser: Option<&str>, delimiter: Option<&str>, part: Part<'_>) ->
         None => vec![(String::new(), part)],
     };
     let way = match parser {
-        Some(parser) => Some(Way::of(parser)?),
+        Some(parser) => Some(EventParser::of(parser)?),
         // Use the layout of the longest execution for all of them.
         None => logs
             .iter()
             .max_by_key(|(_, part)| part.text.len())
             .and_then(|(_, part)| Shape::of(*part))
-            .map(Way::Shape),
+            .map(EventParser::Shape),
     };
     let Some(way) = way else { return Ok(Vec::new()) };
     logs.drain(..)

@@ -37,7 +37,7 @@ pub(crate) const ENTRY: Format = Format {
 /// Expands and parses a JSON container. Returns no sources if the text turns out not to be one.
 fn read(text: &Text<'_>, options: &Options) -> Result<Vec<Source>, BadLog> {
     let Some(whole) = spread(text) else { return Ok(Vec::new()) };
-    let Whole { title, text, lines, unread } = whole?;
+    let Expanded { title, text, lines, unread } = whole?;
     let (_, mut sources) = crate::detect::read_entries(&text, options)
         .map_err(|bad| BadLog(format!("this is {title}; reading each entry as a line, {bad}")))?;
     sources.iter_mut().for_each(|source| source.renumber(&lines));
@@ -46,31 +46,31 @@ fn read(text: &Text<'_>, options: &Options) -> Result<Vec<Source>, BadLog> {
 }
 
 /// A JSON container format, such as a Loki response or a Chrome trace.
-struct Way {
+struct ContainerFormat {
     /// A description of the format for error messages.
     title: &'static str,
     /// Substrings that must all occur near the start of a file in this format.
     marks: &'static [&'static str],
     /// Expands one top-level JSON value into event objects, if the value is in this format.
-    read: fn(&mut Spread<'_>, &str) -> Result<(), &'static str>,
+    read: fn(&mut Expander<'_>, &str) -> Result<(), &'static str>,
 }
 
-const WAYS: [Way; 4] = [
-    Way {
+const WAYS: [ContainerFormat; 4] = [
+    ContainerFormat {
         title: "a response from Loki",
         marks: &["\"stream\"", "\"values\""],
         read: |out, it| out.find(it, 0),
     },
-    Way { title: "a table in JSON", marks: &["\"columns\""], read: |out, it| out.find(it, 0) },
-    Way {
+    ContainerFormat { title: "a table in JSON", marks: &["\"columns\""], read: |out, it| out.find(it, 0) },
+    ContainerFormat {
         title: "the output of an Elastic APM agent",
         marks: &["{\"metadata\"", "\"service\""],
         read: |out, it| out.agent(it),
     },
-    Way { title: "a Chrome trace", marks: &["\"ph\"", "\"pid\"", "\"ts\""], read: |out, it| out.chrome(it) },
+    ContainerFormat { title: "a Chrome trace", marks: &["\"ph\"", "\"pid\"", "\"ts\""], read: |out, it| out.chrome(it) },
 ];
 
-impl Way {
+impl ContainerFormat {
     /// Detects the container format from the start of a file.
     fn of(text: &Text<'_>) -> Option<&'static Self> {
         let head = Some(text.head()).filter(|_| text.whole().trim_start().starts_with(['{', '[']))?;
@@ -85,7 +85,7 @@ const MAX_DEPTH: usize = 8;
 const ROWS: [&str; 3] = ["rows", "values", "data"];
 
 /// A JSON container expanded to one self-contained event per line.
-struct Whole {
+struct Expanded {
     /// A description of the container format for error messages.
     title: &'static str,
     /// The expanded events, one JSON object per line.
@@ -100,12 +100,12 @@ struct Whole {
 ///
 /// # Errors
 /// Fails if the container has no causal information or exceeds a limit.
-fn spread(text: &Text<'_>) -> Option<Result<Whole, BadLog>> {
-    let (way, whole) = (Way::of(text)?, text.whole());
+fn spread(text: &Text<'_>) -> Option<Result<Expanded, BadLog>> {
+    let (way, whole) = (ContainerFormat::of(text)?, text.whole());
     if let Err(bad) = limits::check_lists(whole) {
         return Some(Err(bad));
     }
-    let mut found = Spread {
+    let mut found = Expander {
         lines: Lines::of(whole),
         events: Vec::new(),
         bytes: 0,
@@ -121,11 +121,11 @@ fn spread(text: &Text<'_>) -> Option<Result<Whole, BadLog>> {
         }
     }
     let size = found.check_size();
-    let Spread { events, unread, .. } = found;
+    let Expander { events, unread, .. } = found;
     (!events.is_empty()).then(|| {
         size?;
         let lines = events.iter().map(|(line, _)| *line).collect();
-        Ok(Whole {
+        Ok(Expanded {
             title: way.title,
             text: Text::of_lines(events.into_iter().map(|(_, it)| it)),
             lines,
@@ -134,7 +134,7 @@ fn spread(text: &Text<'_>) -> Option<Result<Whole, BadLog>> {
     })
 }
 
-struct Spread<'a> {
+struct Expander<'a> {
     lines: Lines<'a>,
     /// Each event's line number and its expanded JSON object.
     events: Vec<(u32, String)>,
@@ -145,7 +145,7 @@ struct Spread<'a> {
     service: String,
 }
 
-impl Spread<'_> {
+impl Expander<'_> {
     fn check_size(&self) -> Result<(), BadLog> {
         limits::check_expanded(self.events.len(), self.bytes)
     }

@@ -21,7 +21,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use lightcone_formats::{BadLog, Options};
 use serde_json::{Map, Value};
 
-use super::message_matching::{Letter, Letters, form};
+use super::message_matching::{MessageMention, MessageMentions, form};
 use super::{rows, vector_clock_lines};
 use crate::graph::links;
 use crate::limits::{self, MAX_WORDED_BYTES, MAX_WORDED_LINES};
@@ -144,11 +144,11 @@ fn objects(mut lines: Vec<Line<'_>>) -> Vec<(u32, String)> {
     let sentences: Vec<_> = lines.iter().map(|line| place::sentence(line, host, &peers)).collect();
     // If no word names the host, use the message's endpoints: `SEND n1 -> n2 m1`.
     let by_ends = host.is_none() && named * 2 <= lines.len();
-    let fields = |letter: Option<Letter<'_>>| {
+    let fields = |letter: Option<MessageMention<'_>>| {
         let own = letter.iter().filter(|_| by_ends).map(|letter| ("host", letter.host.to_owned()));
-        own.chain(letter.iter().flat_map(Letter::fields)).collect::<Vec<_>>()
+        own.chain(letter.iter().flat_map(MessageMention::fields)).collect::<Vec<_>>()
     };
-    let letters: Vec<_> = Letters::of(&sentences).all.into_iter().map(fields).collect();
+    let letters: Vec<_> = MessageMentions::of(&sentences).all.into_iter().map(fields).collect();
     let causes = lines.iter().flat_map(|line| &line.fields).filter(|(name, _)| rows::names_several(name));
     let causes: BTreeSet<String> = causes.flat_map(|(_, value)| texts(value)).map(str::to_owned).collect();
     // The event ID may be in any field, such as `event=e1`.
@@ -163,7 +163,7 @@ fn objects(mut lines: Vec<Line<'_>>) -> Vec<(u32, String)> {
     }
     // An event that causes nothing is recognised by an ID of the same form as the others.
     let forms: BTreeSet<String> = causes.iter().map(|name| form(name)).collect();
-    let events = host.map(|at| Events::of(&lines, at, &peers, &causes));
+    let events = host.map(|at| EventFilter::of(&lines, at, &peers, &causes));
     let mut counts = BTreeMap::new();
     let object = |(line, letter): (&mut Line<'_>, Vec<(&str, String)>)| {
         if events.as_ref().is_some_and(|events| !events.have(line, &peers)) {
@@ -226,7 +226,7 @@ fn settle_stamps(lines: &mut [Line<'_>]) {
 
 /// Decides which lines are events when no field names the host. Excludes lines such as
 /// `Server listening on 8080` and stack traces.
-struct Events {
+struct EventFilter {
     /// The index of the word that names the host. `hosts` lists the hosts involved in messages or causes.
     at: usize,
     hosts: BTreeSet<String>,
@@ -235,7 +235,7 @@ struct Events {
     looks: BTreeSet<(bool, Option<char>, Option<char>)>,
 }
 
-impl Events {
+impl EventFilter {
     fn of(lines: &[Line<'_>], at: usize, peers: &BTreeSet<String>, causes: &BTreeSet<String>) -> Self {
         let (mut hosts, mut looks) = (peers.clone(), BTreeSet::new());
         // `RequestId: 7` may be logged by any handler of the request, so it denotes a message only with a

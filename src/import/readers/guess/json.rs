@@ -15,7 +15,7 @@ use std::borrow::Cow;
 use lightcone_formats::{BadLog, Fields, Options};
 use serde_json::value::RawValue;
 
-use super::rows::{self, Names};
+use super::rows::{self, FieldRoles};
 use crate::limits::{self, MAX_EVENTS};
 use crate::text::Text;
 use crate::text::members::{Lines, bad_json, each_element, each_member};
@@ -49,7 +49,7 @@ fn is_stamp(line: &str) -> bool {
 fn read(text: &Text<'_>, options: &Options) -> Result<Vec<Source>, BadLog> {
     let whole = text.whole();
     let mut search = Search {
-        names: Names::of(&options.fields),
+        names: FieldRoles::of(&options.fields),
         found: Vec::new(),
         hosts: Vec::new(),
         closest: Vec::new(),
@@ -153,7 +153,7 @@ fn advice_around(value: &str, event: &str, depth: usize) -> Option<String> {
 /// without a host.
 fn advice_inside(object: &str) -> Option<String> {
     let fields = Fields::default();
-    let mut names = Names::of(&fields);
+    let mut names = FieldRoles::of(&fields);
     let (mut list, mut field) = (None, None);
     let _no_object = each_member(object, |name, part| {
         let mut first = None;
@@ -181,7 +181,7 @@ fn advice_to_flatten(list: &str, field: &str) -> String {
 
 /// A recursive search for event objects in a JSON value.
 struct Search<'a, 'n> {
-    names: Names<'n>,
+    names: FieldRoles<'n>,
     found: Vec<&'a str>,
     /// Per-host event arrays, as (raw JSON array, host name) pairs.
     hosts: Vec<(&'a str, String)>,

@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::Value;
 
 use super::rows;
-use crate::text::phrase::{self, Role, Told};
+use crate::text::phrase::{self, Role, MessagePhrase};
 
 /// One log entry, split into its host, words and fields.
 #[derive(Clone, Debug, Default)]
@@ -27,7 +27,7 @@ pub(crate) struct Sentence<'a> {
 
 /// A send or receive of a message, extracted from a log entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Letter<'a> {
+pub(crate) struct MessageMention<'a> {
     pub(crate) role: Role,
     pub(crate) name: String,
     pub(crate) host: &'a str,
@@ -38,7 +38,7 @@ pub(crate) struct Letter<'a> {
     pub(crate) clock: Option<&'a str>,
 }
 
-impl Letter<'_> {
+impl MessageMention<'_> {
     /// Converts this send or receive to (name, value) fields of an event object.
     pub(crate) fn fields(&self) -> impl Iterator<Item = (&'static str, String)> + use<> {
         let (verb, end) = if self.role == Role::Sends { ("send", "to") } else { ("receive", "from") };
@@ -56,9 +56,9 @@ impl Letter<'_> {
 
 /// The sends and receives extracted from a log's entries.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Letters<'a> {
+pub(crate) struct MessageMentions<'a> {
     /// For each log entry, its send or receive, if it has one.
-    pub(crate) all: Vec<Option<Letter<'a>>>,
+    pub(crate) all: Vec<Option<MessageMention<'a>>>,
     /// Number of receives that match a send by another host.
     pub(crate) tied: usize,
     received: usize,
@@ -66,7 +66,7 @@ pub(crate) struct Letters<'a> {
 
 /// A strategy for extracting a message's name from a log entry.
 #[derive(Clone, Copy)]
-enum Way<'a> {
+enum NamingStrategy<'a> {
     /// Use the whole phrase after the send or receive verb.
     Whole,
     /// Use the first word after the verb that contains a digit. A later number is a clock value.
@@ -82,7 +82,7 @@ enum Way<'a> {
 /// Maximum number of fields tried as the message ID.
 const MAX_FIELDS: usize = 8;
 
-impl<'a> Letters<'a> {
+impl<'a> MessageMentions<'a> {
     /// Extracts sends and receives, using the naming strategy that matches the most of them.
     pub(crate) fn of(sentences: &[Sentence<'a>]) -> Self {
         let mut hosts = BTreeMap::new();
@@ -100,7 +100,7 @@ impl<'a> Letters<'a> {
             }
             Some(told)
         };
-        let told: Vec<Option<Told<'a>>> = sentences.iter().map(told).collect();
+        let told: Vec<Option<MessagePhrase<'a>>> = sentences.iter().map(told).collect();
         let names = sentences.iter().zip(&told).filter(|(_, told)| told.is_some());
         let names: BTreeSet<&str> =
             names.flat_map(|(sentence, _)| sentence.fields).map(|(name, _)| &**name).collect();
@@ -109,16 +109,16 @@ impl<'a> Letters<'a> {
             .filter(|name| !rows::is_usual(name) || rows::names_message(name))
             .take(MAX_FIELDS)
             .partition(|name| rows::names_message(name));
-        let ids = ids.into_iter().map(Way::Field);
+        let ids = ids.into_iter().map(NamingStrategy::Field);
         let mut best = Self::default();
         for way in ids
-            .chain([Way::Whole, Way::Numbered])
-            .chain(others.into_iter().map(Way::Other))
-            .chain([Way::Ends])
+            .chain([NamingStrategy::Whole, NamingStrategy::Numbered])
+            .chain(others.into_iter().map(NamingStrategy::Other))
+            .chain([NamingStrategy::Ends])
         {
             let found = Self::read(sentences, &told, &hosts, way);
             // Any match by name takes precedence over matching by sender and receiver.
-            if best.all.is_empty() || found.tied > best.tied && !(matches!(way, Way::Ends) && best.tied > 0) {
+            if best.all.is_empty() || found.tied > best.tied && !(matches!(way, NamingStrategy::Ends) && best.tied > 0) {
                 best = found;
             }
             if best.tied == best.received && best.tied > 0 {
@@ -130,24 +130,24 @@ impl<'a> Letters<'a> {
 
     fn read(
         sentences: &[Sentence<'a>],
-        told: &[Option<Told<'a>>],
+        told: &[Option<MessagePhrase<'a>>],
         hosts: &BTreeMap<&str, &'a str>,
-        way: Way<'_>,
+        way: NamingStrategy<'_>,
     ) -> Self {
         let known = |end: &'a str| hosts.get(end).copied().unwrap_or(end);
-        let letter = |(sentence, told): (&Sentence<'a>, &Option<Told<'a>>)| {
+        let letter = |(sentence, told): (&Sentence<'a>, &Option<MessagePhrase<'a>>)| {
             let told = told.as_ref()?;
             let host = Some(sentence.host).filter(|host| !host.is_empty()).or(told.own())?;
             let peer = told.peer().map(known).filter(|peer| *peer != host);
             let field = |own: &str| sentence.fields.iter().find(|(name, _)| name == own)?.1.as_str();
             let name = match way {
-                Way::Whole => told.name.join(" "),
-                Way::Numbered => {
+                NamingStrategy::Whole => told.name.join(" "),
+                NamingStrategy::Numbered => {
                     let is_numbered = |name: &&&str| name.contains(|it: char| it.is_ascii_digit());
                     told.name.iter().find(is_numbered).or(told.name.first()).map_or("", |it| it).to_owned()
                 }
-                Way::Field(own) | Way::Other(own) => field(own)?.to_owned(),
-                Way::Ends => {
+                NamingStrategy::Field(own) | NamingStrategy::Other(own) => field(own)?.to_owned(),
+                NamingStrategy::Ends => {
                     let peer = peer.filter(|_| told.name.is_empty())?;
                     let (from, to) = if told.role == Role::Sends { (host, peer) } else { (peer, host) };
                     format!("{from} to {to}")
@@ -161,10 +161,10 @@ impl<'a> Letters<'a> {
             let mut behind = told.name.iter().skip_while(|word| **word != name).copied();
             // If the line also has the host's clock, this number is the message's timestamp.
             let has_own = || sentence.fields.iter().any(|(name, _)| rows::names_count(name));
-            let clock = behind.find(is_number).filter(|_| matches!(way, Way::Numbered) && !has_own());
-            Some(Letter { role: told.role, name, host, peer, clock })
+            let clock = behind.find(is_number).filter(|_| matches!(way, NamingStrategy::Numbered) && !has_own());
+            Some(MessageMention { role: told.role, name, host, peer, clock })
         };
-        let mut all: Vec<Option<Letter<'a>>> = sentences.iter().zip(told).map(letter).collect();
+        let mut all: Vec<Option<MessageMention<'a>>> = sentences.iter().zip(told).map(letter).collect();
         // Delivering a message that was already received is a local event.
         let mut received = BTreeSet::new();
         for (letter, told) in all.iter_mut().zip(told) {
@@ -177,24 +177,24 @@ impl<'a> Letters<'a> {
                 *letter = None;
             }
         }
-        if matches!(way, Way::Other(_)) && !differ(&all) {
+        if matches!(way, NamingStrategy::Other(_)) && !differ(&all) {
             return Self::default();
         }
         let own = tied(&all);
-        let is_received = |letter: &&Letter<'_>| letter.role == Role::Receives;
+        let is_received = |letter: &&MessageMention<'_>| letter.role == Role::Receives;
         let received = || all.iter().flatten().filter(is_received);
         let tied = received().filter(|letter| own.contains(&*letter.name)).count();
         let received = received().count();
         // A name unlike any matched one may not be a message: `received SIGTERM`.
         let forms: BTreeSet<String> = own.iter().map(|name| form(name)).collect();
-        let is_alike = |letter: &Letter<'_>| tied * 2 >= received && forms.contains(&form(&letter.name));
+        let is_alike = |letter: &MessageMention<'_>| tied * 2 >= received && forms.contains(&form(&letter.name));
         let all = all.iter().map(|letter| letter.clone().filter(is_alike)).collect();
         Self { all, tied, received }
     }
 }
 
 /// Returns the names of the messages whose receives each match sends by exactly one other host.
-fn tied<'a>(all: &'a [Option<Letter<'_>>]) -> BTreeSet<&'a str> {
+fn tied<'a>(all: &'a [Option<MessageMention<'_>>]) -> BTreeSet<&'a str> {
     let of = |role: Role| all.iter().flatten().filter(move |letter| letter.role == role);
     let hosts: BTreeSet<&str> = all.iter().flatten().map(|letter| letter.host).collect();
     let mut sent: BTreeMap<&str, BTreeSet<(&str, Option<&str>)>> = BTreeMap::new();
@@ -220,7 +220,7 @@ fn tied<'a>(all: &'a [Option<Letter<'_>>]) -> BTreeSet<&'a str> {
 }
 
 /// Returns whether there are several sends and all have distinct message names.
-fn differ(all: &[Option<Letter<'_>>]) -> bool {
+fn differ(all: &[Option<MessageMention<'_>>]) -> bool {
     let sent = || all.iter().flatten().filter(|letter| letter.role == Role::Sends);
     let names: BTreeSet<&str> = sent().map(|letter| &*letter.name).collect();
     names.len() > 1 && names.len() == sent().count()
@@ -250,7 +250,7 @@ mod tests {
                 words: phrase::words(text).collect(),
                 fields: &[],
             };
-            let found = Letters::of(&log.iter().map(sentence).collect::<Vec<_>>());
+            let found = MessageMentions::of(&log.iter().map(sentence).collect::<Vec<_>>());
             let mut names: Vec<String> = found.all.into_iter().flatten().map(|it| it.name).collect();
             names.dedup();
             (found.tied, names.join(","))

@@ -42,7 +42,7 @@ fn recognise(text: &Text<'_>) -> bool {
     // Recognisable events are enough, however much other output lies between them.
     let are_events = || {
         let (fields, mut objects) = (Fields::default(), lines().filter(|line| line.starts_with('{')));
-        let mut names = rows::Names::of(&fields);
+        let mut names = rows::FieldRoles::of(&fields);
         objects.all(|line| rows::is_event(line, &mut names))
     };
     // A single object may be a container of all events, so require at least two.

@@ -15,11 +15,11 @@ use lightcone_formats::{BadLog, Fields};
 use super::vector_clock_lines as plain_lines;
 use crate::graph::links::Role as Said;
 use crate::log::{INSTANCE, Log};
-use crate::readers::spans::{Part, Tag};
+use crate::readers::spans::{SpanRole, Tag};
 use crate::text::members::{each_element, each_member, scalar};
 use crate::text::phrase;
 use crate::text::time_column::{Style, Survey, duration_with_unit};
-pub(crate) use meaning::Names;
+pub(crate) use meaning::FieldRoles;
 use names::{DEPTH_RANK, FROM_PLACES, OWN_NAMES, ROLES, Role, SHARED, SPAN, plain};
 pub(crate) use names::{
     is_usual, name_trip, names_causes, names_clock, names_count, names_event, names_host, names_message,
@@ -61,7 +61,7 @@ impl<'a> Row<'a> {
     ///
     /// # Errors
     /// Returns a message if the object is malformed.
-    fn read(text: &'a str, names: &mut Names<'_>) -> Result<Self, String> {
+    fn read(text: &'a str, names: &mut FieldRoles<'_>) -> Result<Self, String> {
         let text = document(text);
         let mut row = Self {
             object: text,
@@ -78,7 +78,7 @@ impl<'a> Row<'a> {
         text: &'a str,
         (above, before): (&str, &str),
         depth: usize,
-        names: &mut Names<'_>,
+        names: &mut FieldRoles<'_>,
     ) -> Result<(), String> {
         let each = each_member(text, |name, value| {
             let value = untyped(value);
@@ -93,7 +93,7 @@ impl<'a> Row<'a> {
                 let fits = match role {
                     // Ignore values that mean neither send nor receive.
                     Role::Verb => scalar(value).is_some_and(|text| verb(&text).is_some()),
-                    Role::Part => scalar(value).is_some_and(|text| Part::of(&text) != Part::Other),
+                    Role::Part => scalar(value).is_some_and(|text| SpanRole::of(&text) != SpanRole::Other),
                     // An output stream is not a host.
                     Role::Host if matches!(value, "\"stdout\"" | "\"stderr\"") => false,
                     // A Rust module path is not a receiver.
@@ -336,19 +336,19 @@ fn document(object: &str) -> &str {
 }
 
 /// Returns whether a JSON object looks like an event.
-pub(crate) fn is_event(object: &str, names: &mut Names<'_>) -> bool {
+pub(crate) fn is_event(object: &str, names: &mut FieldRoles<'_>) -> bool {
     Row::read(object, names).is_ok_and(|row| row.is_event())
 }
 
 /// Returns whether a JSON object identifies its host.
-pub(crate) fn has_host(object: &str, names: &mut Names<'_>) -> bool {
+pub(crate) fn has_host(object: &str, names: &mut FieldRoles<'_>) -> bool {
     Row::read(object, names).is_ok_and(|row| row.host().is_some())
 }
 
 /// Adds events that are linked by cause or message IDs to a log. `objects` holds (line number, JSON) pairs.
 pub(crate) fn add_by_names(log: &mut Log, objects: &[(u32, String)]) -> Result<(), BadLog> {
     let fields = Fields::default();
-    let mut names = Names::of(&fields);
+    let mut names = FieldRoles::of(&fields);
     let mut survey = Survey::default();
     for (line, object) in objects {
         Row::read(object, &mut names).iter().for_each(|row| row.show_times(*line, &mut survey));
@@ -366,7 +366,7 @@ pub(crate) fn add_by_names(log: &mut Log, objects: &[(u32, String)]) -> Result<(
 /// Converts a JSON object to a plain line of time, host and text, since the text may itself be a line of
 /// another log format.
 pub(crate) fn said(object: &str) -> Option<String> {
-    let row = Row::read(object, &mut Names::of(&Fields::default())).ok()?;
+    let row = Row::read(object, &mut FieldRoles::of(&Fields::default())).ok()?;
     let text = row.text(Role::Event)?.trim_end().replace('\n', " ");
     Some(match (row.text(Role::Time), row.text(Role::Host)) {
         (Some(time), Some(host)) if row.time(Role::Time).is_some() => format!("{time} {host} {text}"),

@@ -26,8 +26,8 @@ use crate::text::{Part, Text, clock, origin, times};
 use crate::{Format, Source};
 use line::{Clock, Line};
 pub(crate) use line::{closing, is_code};
-use usual::Usual;
-use way::{Name, Sighted, Way};
+use usual::ClockShape;
+use way::{HostSource, ClockLine, LineLayout};
 
 pub(crate) const ENTRY: Format = Format {
     id: "lines",
@@ -54,7 +54,7 @@ pub(crate) const MAX_BRACKETS: usize = 16;
 
 /// A log line with its location and preceding context.
 #[derive(Clone, Copy, Debug)]
-struct Found<'a> {
+struct SourceLine<'a> {
     line: u32,
     /// The name of the line's file, if there are several files.
     file: Option<&'a str>,
@@ -68,7 +68,7 @@ fn recognise(text: &Text<'_>) -> bool {
     let files = [(text, 0)];
     let sample = Sample::of(&files);
     let Some(way) = sample.way() else { return false };
-    let has_text = |sighted: &&Sighted<'_>| {
+    let has_text = |sighted: &&ClockLine<'_>| {
         let stamped = way.stamped(&sighted.line);
         let event =
             stamped.and_then(|it| way.host(&sighted.found, &it).map(|(at, host)| it.event(at, &host)));
@@ -109,7 +109,7 @@ pub(crate) fn read_files(files: &[(&Text<'_>, u32)]) -> Result<Option<Log>, BadL
             continue;
         };
         let event = stamped.event(at, &host);
-        let is_above = way.has_line_above && (event.text.is_empty() || matches!(way.name, Name::Above(_)));
+        let is_above = way.has_line_above && (event.text.is_empty() || matches!(way.name, HostSource::Above(_)));
         let text = if is_above {
             above = None;
             way.text_above(&found, &host)
@@ -119,7 +119,7 @@ pub(crate) fn read_files(files: &[(&Text<'_>, u32)]) -> Result<Option<Log>, BadL
         } else {
             event.text
         };
-        if matches!(way.name, Name::Above(_)) {
+        if matches!(way.name, HostSource::Above(_)) {
             above = None;
         }
         log.add(found.line, &host, &text, event.stated, |hosts, out| clock::read(event.clock, hosts, out))?;
@@ -130,7 +130,7 @@ pub(crate) fn read_files(files: &[(&Text<'_>, u32)]) -> Result<Option<Log>, BadL
         fit::merge(&mut log);
     }
     fit::drop_repeated(&mut log);
-    if way.name == Name::Clock && way.name_owners(&mut log).is_none() {
+    if way.name == HostSource::Clock && way.name_owners(&mut log).is_none() {
         return Ok(None);
     }
     Ok(Some(log))
@@ -138,7 +138,7 @@ pub(crate) fn read_files(files: &[(&Text<'_>, u32)]) -> Result<Option<Log>, BadL
 
 /// Iterates over the lines of all files with continuous numbering, and parses those that contain a clock. A
 /// `grep`-style prefix is treated as the line's file name.
-fn lines<'a>(files: &'a [(&Text<'_>, u32)]) -> impl Iterator<Item = (Found<'a>, Option<Line<'a>>)> {
+fn lines<'a>(files: &'a [(&Text<'_>, u32)]) -> impl Iterator<Item = (SourceLine<'a>, Option<Line<'a>>)> {
     files.iter().flat_map(|(text, before)| {
         let has_text = |(_, line): &(u32, &str)| !line.trim().is_empty();
         let mut sample = Part::whole(text).lines().filter(has_text).take(LINES_TRIED).peekable();
@@ -149,7 +149,7 @@ fn lines<'a>(files: &'a [(&Text<'_>, u32)]) -> impl Iterator<Item = (Found<'a>, 
                 Some((file, own)) => (Some(file), own),
                 None => (text.file(), line),
             };
-            let found = Found { line: number + before, file, text: own, above, above_at };
+            let found = SourceLine { line: number + before, file, text: own, above, above_at };
             let line = Line::of(own);
             if line.is_none() && own.len() <= LINE_LONGEST && !own.trim().is_empty() {
                 above = times::leading(own).map_or(own, |(_, rest)| rest);
@@ -163,7 +163,7 @@ fn lines<'a>(files: &'a [(&Text<'_>, u32)]) -> impl Iterator<Item = (Found<'a>, 
 /// A sample from the start of each file, used to detect the log's layout.
 #[derive(Default)]
 struct Sample<'a> {
-    sighted: Vec<Sighted<'a>>,
+    sighted: Vec<ClockLine<'a>>,
     lines: usize,
     /// Whether the files have more lines than were sampled.
     is_part: bool,
@@ -189,7 +189,7 @@ impl<'a> Sample<'a> {
                 if let Some(line) = line {
                     clocks += 1;
                     sample.ends_with_clock = true;
-                    sample.sighted.push(Sighted { found, line });
+                    sample.sighted.push(ClockLine { found, line });
                 }
             }
             sample.lines += tried;
@@ -212,29 +212,29 @@ impl<'a> Sample<'a> {
     }
 
     /// Infers the layout of the sampled lines, or returns `None` if they are not a vector clock log.
-    fn way(&self) -> Option<Way> {
+    fn way(&self) -> Option<LineLayout> {
         // Several clocks in a row cannot be assigned to events.
         let rows = self.sighted.iter().filter(|sighted| sighted.line.has_more()).count();
         let is_row = || rows * 2 > self.sighted.len();
         // `[Server 1]` need not be a clock.
         let are_names = || self.sighted.iter().flat_map(|it| &it.line.clocks).all(Clock::is_name);
         // `- host: a` followed by `  clock: {a: 1}` is a YAML entry.
-        let is_yaml = |it: &Sighted<'_>| it.found.above.starts_with("- ") && it.found.text.starts_with("  ");
+        let is_yaml = |it: &ClockLine<'_>| it.found.above.starts_with("- ") && it.found.text.starts_with("  ");
         let is_log = self.sighted.len() > 1 && !are_names() && !is_row() && !self.sighted.iter().all(is_yaml);
         if !is_log || self.first_matrix().is_some() {
             return None;
         }
         // Unrelated lists and maps would otherwise count as faulty clocks.
-        let usual = Usual::of(&self.sighted);
+        let usual = ClockShape::of(&self.sighted);
         let own = usual.is_some().then(|| {
             let own =
-                |it: &Sighted<'a>| Some(Sighted { found: it.found, line: usual.as_ref()?.own(&it.line)? });
+                |it: &ClockLine<'a>| Some(ClockLine { found: it.found, line: usual.as_ref()?.own(&it.line)? });
             self.sighted.iter().filter_map(own).collect::<Vec<_>>()
         });
         // Clocks may also grow as hosts join, in which case lists of all lengths are consistent.
-        let all = Way::of(&self.sighted, self.is_part, self.is_dense());
+        let all = LineLayout::of(&self.sighted, self.is_part, self.is_dense());
         let mut way = match own.filter(|_| all.as_ref().is_none_or(|way| way.wrong > 0)) {
-            Some(own) => match Way::of(&own, self.is_part, self.is_dense()) {
+            Some(own) => match LineLayout::of(&own, self.is_part, self.is_dense()) {
                 Some(mut way) => {
                     way.usual = usual;
                     way

@@ -252,14 +252,14 @@ fn check_all<'a>(all: impl Iterator<Item = Operation<'a>>, caveats: &mut Caveats
 
 /// Formats EDN keys and values for the trace, keeping distinct ones distinct.
 #[derive(Default)]
-struct Spelling<'a> {
+struct NoteFormatter<'a> {
     keys: BTreeMap<&'a Edn, String>,
     key_names: BTreeSet<String>,
     /// The text of EDN values that have no JSON equivalent and are therefore encoded as strings.
     foreign: BTreeSet<String>,
 }
 
-impl<'a> Spelling<'a> {
+impl<'a> NoteFormatter<'a> {
     fn key(&mut self, key: &'a Edn) -> &str {
         self.keys.entry(key).or_insert_with(|| {
             let mut name = if key.is_nil() { ONLY_KEY.to_owned() } else { key.shown() };
@@ -307,7 +307,7 @@ impl<'a> Spelling<'a> {
 pub(super) fn add_notes(trace: &mut Trace, steps: &[Step], calls: &[Call], caveats: &mut Caveats) {
     let operation = |it: &Call| Operation { call: &steps[it.call], answer: it.answer.map(|it| &steps[it]) };
     check_all(calls.iter().map(operation), caveats);
-    let mut spelling = Spelling::default();
+    let mut spelling = NoteFormatter::default();
     for effect in calls.iter().filter_map(|it| operation(it).effects()).flatten() {
         spelling.add_foreign(effect.value);
     }

@@ -14,7 +14,7 @@
 
 use lightcone_formats::{BadLog, Options};
 
-use super::{Part, Reference, Span};
+use super::{SpanRole, Reference, Span};
 use crate::limits::{self, MAX_EVENTS};
 use crate::log::Log;
 use crate::text::{self, Text, times};
@@ -124,12 +124,12 @@ fn take<'a>(span: &mut Span<'a>, name: &str, value: &'a str) {
         // JavaScript numbers span kinds from 0, whereas the protocol starts at 1.
         "  kind" => {
             span.part = match value {
-                "1" => Part::Server,
-                "2" => Part::Client,
-                _ => Part::Other,
+                "1" => SpanRole::Server,
+                "2" => SpanRole::Client,
+                _ => SpanRole::Other,
             }
         }
-        "    Kind" | "Activity.Kind" => span.part = Part::of(value),
+        "    Kind" | "Activity.Kind" => span.part = SpanRole::of(value),
         "  timestamp" => span.begin = micros(value),
         // C++, which has already printed `start`, uses nanoseconds. JavaScript uses microseconds.
         "  duration" if span.end.is_some() => {
@@ -154,7 +154,7 @@ fn take<'a>(span: &mut Span<'a>, name: &str, value: &'a str) {
             "ParentSpanId" | "parent_span_id" if span.begin.is_none() && !value.starts_with("None") => {
                 span.references = vec![Reference::parent(span.trace, value)];
             }
-            "Kind" | "span kind" if span.part == Part::Other => span.part = Part::of(value),
+            "Kind" | "span kind" if span.part == SpanRole::Other => span.part = SpanRole::of(value),
             "Start time" => span.begin = time(value),
             "End time" => span.end = time(value),
             _ => {}

@@ -18,7 +18,7 @@ use lightcone_formats::{BadLog, Options};
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
-use super::{Part, Reference, Relation, Span, Tag, instance, is_compact, make_room, nanos, or_default};
+use super::{SpanRole, Reference, Relation, Span, Tag, instance, is_compact, make_room, nanos, or_default};
 use crate::log::Log;
 use crate::text::Text;
 use crate::text::members::{self, Lines, borrowed};
@@ -80,7 +80,7 @@ struct Row<'a> {
     name: Option<Cow<'a, str>>,
     // A boxed slice saves memory: a `Vec` allocates for four elements, and most spans have one.
     #[serde(borrow, default)]
-    references: Option<Box<[Stated<'a>]>>,
+    references: Option<Box<[ReferenceRow<'a>]>>,
     #[serde(borrow, rename = "startTime", default)]
     begin: Option<&'a RawValue>,
     #[serde(borrow, default)]
@@ -95,7 +95,7 @@ struct Row<'a> {
 }
 
 #[derive(Deserialize)]
-struct Stated<'a> {
+struct ReferenceRow<'a> {
     #[serde(borrow, rename = "refType", default)]
     relation: Option<&'a RawValue>,
     #[serde(borrow, rename = "traceID", default)]
@@ -180,7 +180,7 @@ impl Row<'_> {
             host: host.map_or("", |(service, _)| service),
             instance: host.map(|(_, instance)| instance.as_str()),
             name: self.name.as_deref().unwrap_or_default(),
-            part: kind.map_or(Part::Other, |kind| Part::of(&kind)),
+            part: kind.map_or(SpanRole::Other, |kind| SpanRole::of(&kind)),
             trace: &self.trace,
             id: &self.id,
             references,

@@ -17,7 +17,7 @@ use lightcone_formats::{BadLog, Options, Unread};
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
-use super::{Part, Reference, Relation, Span, Tag, instance, is_compact, make_room, nanos, or_default};
+use super::{SpanRole, Reference, Relation, Span, Tag, instance, is_compact, make_room, nanos, or_default};
 use crate::log::Log;
 use crate::text::Text;
 use crate::text::members::{self, Lines, borrowed};
@@ -220,7 +220,7 @@ impl Row<'_> {
             host,
             instance: Some(instance),
             name: self.name.as_deref().unwrap_or_default(),
-            part: self.kind.map_or(Part::Other, |kind| Part::of(kind.get())),
+            part: self.kind.map_or(SpanRole::Other, |kind| SpanRole::of(kind.get())),
             trace: &self.trace,
             id: &self.id,
             references,

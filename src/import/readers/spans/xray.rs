@@ -15,7 +15,7 @@ use lightcone_formats::{BadLog, Options};
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
-use super::{Part, Reference, Span};
+use super::{SpanRole, Reference, Span};
 use crate::log::Log;
 use crate::text::Text;
 use crate::text::members::{self, Lines};
@@ -50,11 +50,11 @@ struct File<'a> {
 #[derive(Deserialize)]
 struct Trace<'a> {
     #[serde(borrow, rename = "Segments")]
-    segments: Vec<Held<'a>>,
+    segments: Vec<EmbeddedSegment<'a>>,
 }
 
 #[derive(Deserialize)]
-struct Held<'a> {
+struct EmbeddedSegment<'a> {
     #[serde(borrow, rename = "Document")]
     document: &'a RawValue,
 }
@@ -98,7 +98,7 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
                         line,
                         (&segment.name, &segment.trace_id),
                         parent,
-                        Part::Server,
+                        SpanRole::Server,
                     )?;
                 }
                 Err(error) => log.unread.add(line, Some(format!("this is not a segment ({error})"))),
@@ -116,7 +116,7 @@ impl Segment {
         line: u32,
         (host, trace): (&str, &str),
         parent: Option<&str>,
-        part: Part,
+        part: SpanRole,
     ) -> Result<(), BadLog> {
         let nanos = |seconds: f64| (libm::round(seconds * 1e6) as i64).checked_mul(1_000);
         let span = Span {
@@ -133,7 +133,7 @@ impl Segment {
         };
         span.add_to(log)?;
         self.subsegments.iter().try_for_each(|inner| {
-            let part = if inner.namespace.is_some() { Part::Client } else { Part::Other };
+            let part = if inner.namespace.is_some() { SpanRole::Client } else { SpanRole::Other };
             inner.add_to(log, line, (host, trace), Some(&self.id), part)
         })
     }

@@ -18,7 +18,7 @@ use lightcone_formats::{BadLog, Options};
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
-use super::{Part, Reference, Span, is_compact, make_room, nanos, or_default};
+use super::{SpanRole, Reference, Span, is_compact, make_room, nanos, or_default};
 use crate::log::Log;
 use crate::text::Text;
 use crate::text::members::{self, Lines, borrowed};
@@ -86,7 +86,7 @@ struct Annotation<'a> {
 }
 
 /// The Zipkin v1 annotations that mark the start and end of the client and server sides.
-const SIDES: [(Part, [&str; 2]); 2] = [(Part::Client, ["cs", "cr"]), (Part::Server, ["sr", "ss"])];
+const SIDES: [(SpanRole, [&str; 2]); 2] = [(SpanRole::Client, ["cs", "cr"]), (SpanRole::Server, ["sr", "ss"])];
 
 #[derive(Deserialize)]
 struct Endpoint<'a> {
@@ -226,11 +226,11 @@ impl<'a> Row<'a> {
 
     /// Converts the row to one span, or to separate client and server spans for a Zipkin v1 call.
     fn spans(&'a self, line: u32) -> Vec<Span<'a>> {
-        let side = |(part, ends): (Part, [&str; 2])| {
+        let side = |(part, ends): (SpanRole, [&str; 2])| {
             let [first, last] = ends.map(|end| self.annotations.iter().find(|it| it.is(end)));
             let (host, instance) = first.or(last)?.endpoint.as_ref()?.host()?;
             let at = |it: Option<&Annotation<'a>>| nanos(it?.timestamp, MICROS);
-            let is_shared = part == Part::Server;
+            let is_shared = part == SpanRole::Server;
             Some(Span { host, instance, part, is_shared, begin: at(first), end: at(last), ..self.span(line) })
         };
         let sides: Vec<Span<'a>> = SIDES.into_iter().filter_map(side).collect();
@@ -238,7 +238,7 @@ impl<'a> Row<'a> {
     }
 
     fn span(&'a self, line: u32) -> Span<'a> {
-        let part = self.kind.as_deref().map_or(Part::Other, Part::of);
+        let part = self.kind.as_deref().map_or(SpanRole::Other, SpanRole::of);
         let begin = nanos(self.timestamp, MICROS);
         let lasts = nanos(self.duration, MICROS);
         let name = self.name.as_deref().or(self.kind.as_deref());

@@ -149,7 +149,7 @@ fn copied(text: &str) -> Result<Vec<State<'static>>, BadLog> {
 /// Parses the output of `-dumpTrace json`:
 /// `{"counterexample": {"state": [[1, {…}], …], "action": [[[1, {…}], {"name": …}, [2, {…}]], …]}}`.
 fn dumped(text: &str) -> Result<Vec<State<'_>>, BadLog> {
-    let bad = |broken: members::Broken| BadLog(broken.to_string());
+    let bad = |broken: members::JsonError| BadLog(broken.to_string());
     let mut inside = text.trim();
     let mut parts = ["", ""];
     for _ in 0..2 {

@@ -1,22 +1,22 @@
 //! Determines what a closure borrows and moves by analysing its body.
 
-use super::{Graph, Path, Stays, Step, Var, Way};
+use super::{Graph, Path, BorrowsVariable, Step, Var, Projection};
 use crate::declarations::Declarations;
-use crate::diagnostic::Spot;
+use crate::diagnostic::SourcePos;
 use crate::flow::can_lend;
-use crate::ir::{Ir, Lambda, Slot, Taking};
+use crate::ir::{Ir, Lambda, Slot, CaptureMode};
 
 impl Lambda {
     /// If `slot` is the closure's copy of a captured reference, returns the slot of the original variable.
     pub(in crate::flow) fn lent(&self, slot: usize) -> Option<usize> {
-        let taken = self.taken.iter().find(|it| it.how == Taking::Lend && usize::from(it.inner) == slot)?;
+        let taken = self.taken.iter().find(|it| it.how == CaptureMode::Lend && usize::from(it.inner) == slot)?;
         Some(usize::from(taken.outer))
     }
 }
 
 /// How a closure uses a captured place, ordered from the weakest access to the strongest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Need {
+enum CaptureAccess {
     Read,
     Change,
     Move,
@@ -24,20 +24,20 @@ enum Need {
 
 /// Returns the places that a closure's body uses. Overlapping places are merged as in `rustc` (RFC 2229), so
 /// `net.me` and `net` form one capture.
-fn captures(mut inside: Graph<'_>, body: &Ir) -> Vec<(Path, Need)> {
+fn captures(mut inside: Graph<'_>, body: &Ir) -> Vec<(Path, CaptureAccess)> {
     inside.body(body);
-    let mut all: Vec<(Path, Need)> = Vec::new();
+    let mut all: Vec<(Path, CaptureAccess)> = Vec::new();
     for step in inside.blocks.iter().flat_map(|block| &block.steps) {
         let (path, mut need) = match step {
-            Step::Copy(path, ..) => (path, Need::Read),
-            Step::Set(path, ..) => (path, Need::Change),
-            Step::Move(path, ..) => (path, Need::Move),
-            Step::Lend(loan, _) if inside.loans[*loan].is_mutable => (&inside.loans[*loan].of, Need::Change),
-            Step::Lend(loan, _) => (&inside.loans[*loan].of, Need::Read),
+            Step::Copy(path, ..) => (path, CaptureAccess::Read),
+            Step::Set(path, ..) => (path, CaptureAccess::Change),
+            Step::Move(path, ..) => (path, CaptureAccess::Move),
+            Step::Lend(loan, _) if inside.loans[*loan].is_mutable => (&inside.loans[*loan].of, CaptureAccess::Change),
+            Step::Lend(loan, _) => (&inside.loans[*loan].of, CaptureAccess::Read),
             _ => continue,
         };
         // Indexing captures the whole list.
-        let way = path.way.iter().copied().take_while(|way| *way != Way::Item).collect();
+        let way = path.way.iter().copied().take_while(|way| *way != Projection::Item).collect();
         let mut path = Path { root: path.root, way };
         all.retain(|(other, known)| {
             let overlaps = other.root == path.root && other.way.iter().zip(&path.way).all(|(a, b)| a == b);
@@ -60,7 +60,7 @@ pub(crate) fn named_fields(
     lambdas: &[Lambda],
     world: &Declarations,
 ) -> Vec<(usize, Vec<u16>)> {
-    let part = |way: &Way| if let Way::Part(part) = way { Some(*part) } else { None };
+    let part = |way: &Projection| if let Projection::Part(part) = way { Some(*part) } else { None };
     let all = captures(Graph::new(slots, lambdas, world), body);
     all.iter().map(|(path, _)| (path.root, path.way.iter().map_while(part).collect())).collect()
 }
@@ -68,16 +68,16 @@ pub(crate) fn named_fields(
 impl Graph<'_> {
     /// Adds the steps that create a closure. The resulting value holds its captured borrows for as long as it
     /// is live.
-    pub(super) fn closure(&mut self, id: u32, spot: Spot) -> Var {
+    pub(super) fn closure(&mut self, id: u32, spot: SourcePos) -> Var {
         self.closures.push(id);
         let lambda = &self.lambdas[id as usize];
         let mut held = Vec::new();
-        for taken in lambda.taken.iter().filter(|it| it.how != Taking::Lend) {
+        for taken in lambda.taken.iter().filter(|it| it.how != CaptureMode::Lend) {
             let whole = [(Vec::new(), taken.how)];
             for (way, how) in if taken.fields.is_empty() { &whole[..] } else { &taken.fields } {
-                let way = way.iter().copied().map(Way::Part).collect();
+                let way = way.iter().copied().map(Projection::Part).collect();
                 let (path, into) = (Path { root: usize::from(taken.outer), way }, self.var());
-                self.add(if *how == Taking::Move {
+                self.add(if *how == CaptureMode::Move {
                     Step::Move(path, into, spot)
                 } else {
                     Step::Copy(path, into, spot)
@@ -90,7 +90,7 @@ impl Graph<'_> {
             path.root < self.slots.len()
                 && (!lambda.own.contains(&(path.root as u16)) || lambda.lent(path.root).is_some())
         });
-        for (path, _) in lent.extract_if(.., |(_, need)| *need == Need::Move) {
+        for (path, _) in lent.extract_if(.., |(_, need)| *need == CaptureAccess::Move) {
             let into = self.var();
             self.add(Step::Move(path, into, spot));
         }
@@ -98,10 +98,10 @@ impl Graph<'_> {
         for (path, need) in lent {
             let outer = lambda.lent(path.root);
             let path = Path { root: outer.unwrap_or(path.root), ..path };
-            held.push(self.lend(path, need == Need::Change, false, spot));
+            held.push(self.lend(path, need == CaptureAccess::Change, false, spot));
             if let Some(loan) = self.loans.last_mut() {
                 loan.is_kept = is_kept;
-                loan.closure = Some(if outer.is_some() { Stays::No } else { Stays::Yes });
+                loan.closure = Some(if outer.is_some() { BorrowsVariable::No } else { BorrowsVariable::Yes });
             }
         }
         let into = self.var();

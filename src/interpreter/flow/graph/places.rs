@@ -1,36 +1,36 @@
 //! Lowers place expressions and pattern bindings to the borrow checker's paths and steps.
 
-use super::{Graph, Path, Step, Way};
-use crate::diagnostic::Spot;
-use crate::ir::{At, Binding, Pat};
+use super::{Graph, Path, Step, Projection};
+use crate::diagnostic::SourcePos;
+use crate::ir::{PlaceExpr, Binding, Pat};
 
 impl Graph<'_> {
-    pub(super) fn path(&mut self, at: &At) -> Path {
+    pub(super) fn path(&mut self, at: &PlaceExpr) -> Path {
         match at {
-            At::Slot(slot) => Path { root: usize::from(*slot), way: Vec::new() },
+            PlaceExpr::Slot(slot) => Path { root: usize::from(*slot), way: Vec::new() },
             // A static is immutable, so it needs no tracking.
-            At::Static(_) | At::Promoted(..) => {
+            PlaceExpr::Static(_) | PlaceExpr::Promoted(..) => {
                 let root = self.nothing();
                 Path { root, way: Vec::new() }
             }
-            At::Part(of, part) => self.path(of).then(Way::Part(*part)),
-            At::Index(of, index, _) | At::Stretch(of, index, _) => {
+            PlaceExpr::Part(of, part) => self.path(of).then(Projection::Part(*part)),
+            PlaceExpr::Index(of, index, _) | PlaceExpr::Stretch(of, index, _) => {
                 let path = self.path(of);
                 let index = self.value(index);
                 self.add(Step::Use(index));
-                path.then(Way::Item)
+                path.then(Projection::Item)
             }
-            At::Deref(of) => self.path(of).then(Way::Deref),
-            At::Temp(slot, value) => {
+            PlaceExpr::Deref(of) => self.path(of).then(Projection::Deref),
+            PlaceExpr::Temp(slot, value) => {
                 let value = self.value(value);
                 let path = Path { root: usize::from(*slot), way: Vec::new() };
-                self.add(Step::Set(path.clone(), value, Spot::default()));
+                self.add(Step::Set(path.clone(), value, SourcePos::default()));
                 path
             }
         }
     }
 
-    pub(in crate::flow) fn pattern(&mut self, pat: &Pat, path: &Path, spot: Spot) {
+    pub(in crate::flow) fn pattern(&mut self, pat: &Pat, path: &Path, spot: SourcePos) {
         match pat {
             Pat::Any => {}
             Pat::Value(_) | Pat::Range(..) => {
@@ -58,10 +58,10 @@ impl Graph<'_> {
             }
             Pat::Parts(parts) | Pat::Variant(_, parts) => {
                 for (part, pat) in parts {
-                    self.pattern(pat, &path.clone().then(Way::Part(*part)), spot);
+                    self.pattern(pat, &path.clone().then(Projection::Part(*part)), spot);
                 }
             }
-            Pat::Deref(inner) => self.pattern(inner, &path.clone().then(Way::Deref), spot),
+            Pat::Deref(inner) => self.pattern(inner, &path.clone().then(Projection::Deref), spot),
             Pat::Either(cases) => {
                 let end = self.block();
                 for case in cases {
@@ -79,10 +79,10 @@ impl Graph<'_> {
                 // Treat each position in the slice pattern as a separate field.
                 let end = u16::MAX - back.len() as u16..u16::MAX;
                 for (part, pat) in (0..).zip(front).chain(end.zip(back)) {
-                    self.pattern(pat, &path.clone().then(Way::Part(part)), spot);
+                    self.pattern(pat, &path.clone().then(Projection::Part(part)), spot);
                 }
                 if let Some(pat) = between {
-                    self.pattern(pat, &path.clone().then(Way::Part(u16::MAX / 2)), spot);
+                    self.pattern(pat, &path.clone().then(Projection::Part(u16::MAX / 2)), spot);
                 }
             }
         }

@@ -5,19 +5,19 @@
 
 use std::rc::Rc;
 
-use lightcone_interpreter::{Diagnostic, Program, Value, When};
+use lightcone_interpreter::{Diagnostic, Program, Value, DiagnosticKind};
 use lightcone_words::say;
 
-use super::{Act, World, Wrong};
-use crate::{Broken, FULL, Kind};
+use super::{Act, World, Violation};
+use crate::{FailedClaim, FULL, Kind};
 
-pub(super) fn judge(program: &Program) -> Result<Option<Broken>, Diagnostic> {
+pub(super) fn judge(program: &Program) -> Result<Option<FailedClaim>, Diagnostic> {
     let terms = [1 << 7, 1 << 8].into_iter().chain(FULL);
     for (term, is_late) in terms.flat_map(|term| [(term, false), (term, true)]) {
         match full(program, i128::from(term) - 1, is_late) {
             Ok(None) => {}
             // The program may be correct, but the interpreter cannot run it to completion.
-            Err(fault) if fault.when != When::Unwritten => {}
+            Err(fault) if fault.when != DiagnosticKind::Unwritten => {}
             found => return found,
         }
     }
@@ -29,7 +29,7 @@ pub(super) fn judge(program: &Program) -> Result<Option<Broken>, Diagnostic> {
 /// After a first election, the second node requests votes for the highest term that it can reach up to
 /// `last`. The other two receive the request and must then elect a leader on their own. If `is_late` is set,
 /// the first node instead starts the next term and then receives the second node's very first request.
-fn full(program: &Program, last: i128, is_late: bool) -> Result<Option<Broken>, Diagnostic> {
+fn full(program: &Program, last: i128, is_late: bool) -> Result<Option<FailedClaim>, Diagnostic> {
     let mut world = World::new(program, 3)?;
     world.counts_votes = is_late;
     if is_late && world.act(Act::Wakes(1))?.is_some() || world.calm(&[2, 0, 1], None)?.is_some() {
@@ -55,7 +55,7 @@ fn full(program: &Program, last: i128, is_late: bool) -> Result<Option<Broken>, 
         None if is_late => world.late()?.map(|wrong| world.bad(wrong, &[], None)),
         None => world.calm(&[0, 2], None)?,
     };
-    Ok(found.map(|found| Broken {
+    Ok(found.map(|found| FailedClaim {
         why: say!("judge.old-peer", node = "S2", why = found.broken.why),
         ..found.broken
     }))
@@ -63,7 +63,7 @@ fn full(program: &Program, last: i128, is_late: bool) -> Result<Option<Broken>, 
 
 impl World<'_> {
     /// Lets the first node time out, then delivers to it the second node's very first vote request.
-    fn late(&mut self) -> Result<Option<Wrong>, Diagnostic> {
+    fn late(&mut self) -> Result<Option<Violation>, Diagnostic> {
         let request = Act::Arrives(1, 0, 1);
         match self.act(Act::Wakes(0))? {
             None if self.is_possible(request) => self.act(request),

@@ -3,7 +3,7 @@
 
 use lightcone_interpreter::{Diagnostic, Program};
 
-use super::{Act, Bad, World};
+use super::{Act, FailingRun, World};
 
 /// A run in which a candidate receives one vote, starts the next term, and receives one vote for that term.
 const IN_TIME: &[Act] = &[
@@ -84,7 +84,7 @@ const PLANS: [(usize, &[Act]); 7] = [
     ),
 ];
 
-pub(super) fn judge(program: &Program) -> Result<Option<Bad>, Diagnostic> {
+pub(super) fn judge(program: &Program) -> Result<Option<FailingRun>, Diagnostic> {
     for (nodes, acts) in PLANS {
         let mut world = World::new(program, nodes)?;
         for act in acts {

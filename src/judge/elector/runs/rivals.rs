@@ -8,7 +8,7 @@ use std::collections::VecDeque;
 use lightcone_interpreter::{Diagnostic, Program};
 
 use super::super::Mail;
-use super::{Act, Bad, MAIL, World};
+use super::{Act, FailingRun, MAIL, World};
 
 /// Largest cluster size in the test that partitions the nodes between two candidates.
 pub(super) const PARTED: usize = 7;
@@ -19,7 +19,7 @@ const RIVALS: std::ops::RangeInclusive<usize> = 2..=9;
 
 /// Runs the tests with competing candidates and returns the first failure. Large clusters are tested only if
 /// `is_well`, meaning that no failure is known yet.
-pub(super) fn judge(program: &Program, is_well: bool) -> Result<Option<Bad>, Diagnostic> {
+pub(super) fn judge(program: &Program, is_well: bool) -> Result<Option<FailingRun>, Diagnostic> {
     for nodes in 3..=4 {
         if let Some(found) = rivals(program, nodes)? {
             return Ok(Some(found));
@@ -36,13 +36,13 @@ pub(super) fn judge(program: &Program, is_well: bool) -> Result<Option<Bad>, Dia
 }
 
 /// Checks that a bare majority can elect a leader, even when it is less than three fifths of the cluster.
-fn bare(program: &Program, nodes: usize) -> Result<Option<Bad>, Diagnostic> {
+fn bare(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnostic> {
     World::new(program, nodes)?.calm(&(0..=nodes / 2).collect::<Vec<_>>(), None)
 }
 
 /// Tests two candidates that time out equally often before any delivery, so that they compete for the same
 /// term, later than the first.
-fn rivals(program: &Program, nodes: usize) -> Result<Option<Bad>, Diagnostic> {
+fn rivals(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnostic> {
     let all: Vec<usize> = (0..nodes).collect();
     for times in RIVALS {
         let mut world = World::new(program, nodes)?;
@@ -72,7 +72,7 @@ fn rivals(program: &Program, nodes: usize) -> Result<Option<Bad>, Diagnostic> {
 /// three times.
 ///
 /// It takes at least seven nodes for this test to distinguish counting votes from counting distinct voters.
-fn parted(program: &Program, nodes: usize) -> Result<Option<Bad>, Diagnostic> {
+fn parted(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnostic> {
     let mut world = World::new(program, nodes)?;
     let fewer = (nodes - 1) / 2;
     let mut acts = VecDeque::from([Act::Wakes(0), Act::Wakes(fewer)]);
@@ -99,7 +99,7 @@ fn parted(program: &Program, nodes: usize) -> Result<Option<Bad>, Diagnostic> {
 
 /// Tests a candidate that receives too few votes and starts a new term, in which the old votes must not
 /// count.
-fn anew(program: &Program, nodes: usize) -> Result<Option<Bad>, Diagnostic> {
+fn anew(program: &Program, nodes: usize) -> Result<Option<FailingRun>, Diagnostic> {
     for heard in 2..=nodes / 2 {
         let mut world = World::new(program, nodes)?;
         for heard in [heard, nodes] {

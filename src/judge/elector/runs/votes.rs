@@ -4,8 +4,8 @@
 
 use lightcone_interpreter::{Diagnostic, Program};
 
-use super::{Act, Bad, World};
-use crate::Broken;
+use super::{Act, FailingRun, World};
+use crate::FailedClaim;
 use crate::chance::Chance;
 use crate::shrink::smallest;
 
@@ -19,7 +19,7 @@ const RIVALS: usize = 3;
 /// The tested delays of a vote request, measured in election terms.
 const LATE: std::ops::RangeInclusive<usize> = 1..=12;
 
-pub(super) fn judge(program: &Program) -> Result<Option<Broken>, Diagnostic> {
+pub(super) fn judge(program: &Program) -> Result<Option<FailedClaim>, Diagnostic> {
     for late in LATE {
         // The second node's requests are delayed. Meanwhile the first node either wins term after term, or
         // wins once, after which its voter keeps timing out alone.
@@ -44,7 +44,7 @@ pub(super) fn judge(program: &Program) -> Result<Option<Broken>, Diagnostic> {
 
 /// Executes a random run in which several candidates request votes at once, and messages are reordered and
 /// duplicated.
-fn draw(program: &Program, seed: u64) -> Result<Option<Bad>, Diagnostic> {
+fn draw(program: &Program, seed: u64) -> Result<Option<FailingRun>, Diagnostic> {
     let mut chance = Chance::new(seed);
     let mut events = 0;
     play(program, RIVALS + (seed % 3) as usize, |world| {
@@ -64,7 +64,7 @@ fn play(
     program: &Program,
     nodes: usize,
     mut next: impl FnMut(&World<'_>) -> Option<Act>,
-) -> Result<Option<Bad>, Diagnostic> {
+) -> Result<Option<FailingRun>, Diagnostic> {
     let mut world = World { counts_votes: true, ..World::new(program, nodes)? };
     while let Some(act) = next(&world) {
         if world.is_possible(act)

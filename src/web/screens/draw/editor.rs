@@ -3,7 +3,7 @@
 mod actions;
 
 use lightcone_app::editor::{Action, Editor};
-use lightcone_diagram::lettered::{Gesture, Lettered, Target};
+use lightcone_diagram::lettered::{Gesture, EventDiagram, Target};
 use web_sys::KeyboardEvent;
 
 use super::surface::{Behaviour, Surface};
@@ -26,7 +26,7 @@ struct Editing {
 
 /// Builds a figure editor that is bound in both directions to `source`, which another view owns. `decorate`
 /// may modify the diagram before it is drawn.
-pub fn embedded(source: RwSignal<String>, editor: Editor, decorate: impl Fn(&mut Lettered) + 'static) -> El {
+pub fn embedded(source: RwSignal<String>, editor: Editor, decorate: impl Fn(&mut EventDiagram) + 'static) -> El {
     let editor = RwSignal::new_local(editor);
     let differs =
         move || source.with_untracked(|source| editor.with_untracked(|editor| editor.source() != source));
@@ -42,7 +42,7 @@ pub fn embedded(source: RwSignal<String>, editor: Editor, decorate: impl Fn(&mut
             source.set(editor.with_untracked(|editor| editor.source().to_owned()));
         }
     });
-    let decorate = move |diagram: &mut Lettered| {
+    let decorate = move |diagram: &mut EventDiagram| {
         source.track();
         if !differs() {
             decorate(diagram);
@@ -54,7 +54,7 @@ pub fn embedded(source: RwSignal<String>, editor: Editor, decorate: impl Fn(&mut
 /// Builds the figure editor, with the elements from `controls` added to its toolbar.
 pub fn stage(
     editor: State,
-    decorate: Box<dyn Fn(&mut Lettered)>,
+    decorate: Box<dyn Fn(&mut EventDiagram)>,
     controls: &dyn Fn(Surface) -> Vec<El>,
 ) -> El {
     let asking = RwSignal::new(None);

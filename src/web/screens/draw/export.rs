@@ -6,7 +6,7 @@ use lightcone_diagram::{Theme, Tone, svg};
 use lightcone_formats::Execution;
 use lightcone_formats::notation::Figure;
 
-use super::Drawing;
+use super::DrawScreen;
 use super::surface::Surface;
 use crate::kit::el::{El, el};
 use crate::kit::menu::Item;
@@ -36,7 +36,7 @@ impl Notice {
     }
 }
 
-impl Drawing {
+impl DrawScreen {
     pub(super) fn has_figure(self) -> bool {
         self.editor.with(|editor| editor.figure().is_some())
     }

@@ -6,7 +6,7 @@ use lightcone_app::shell::Screen;
 use lightcone_formats::notation::sequence;
 use lightcone_formats::notation::source::to_run;
 
-use super::Drawing;
+use super::DrawScreen;
 use crate::kit::drafts::{self, DRAW, Draft};
 use crate::kit::el::{El, follow};
 use crate::kit::memo::Memo;
@@ -23,7 +23,7 @@ const RELEASED: &str = "figure";
 /// Maximum length of a figure's name in the menu, in characters.
 const MAX_NAME: usize = 40;
 
-impl Drawing {
+impl DrawScreen {
     /// Opens the most recent figure, or the one in the URL, and saves every subsequent edit. Calls `changed`
     /// whenever the source changes.
     pub(super) fn follow_source(self, changed: fn(Self)) {

@@ -12,7 +12,7 @@ use lightcone_formats::notation::source::to_run;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Event;
 
-use super::Drawing;
+use super::DrawScreen;
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::split::{SplitPoint, split};
@@ -23,7 +23,7 @@ use crate::screens::practice::problem::{Embedded, view};
 const ID: &str = "make-problem";
 
 /// Loads the code for practice problems, then opens the *Make a problem* dialog.
-pub fn open(drawing: Drawing) {
+pub fn open(drawing: DrawScreen) {
     spawn_local(async move {
         SplitPoint::Session.load().await;
         drawing.makes_problem.set(true);
@@ -37,7 +37,7 @@ split! { session:
 }
 
 /// Builds the *Make a problem* dialog, which is open while `makes_problem` is set.
-pub fn dialog(drawing: Drawing) -> El {
+pub fn dialog(drawing: DrawScreen) -> El {
     let is_open = drawing.makes_problem;
     is_open.set(false);
     let content = move || {

@@ -12,7 +12,7 @@ use lightcone_formats::worker_protocol::{Answer, Ask};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Event;
 
-use super::Drawing;
+use super::DrawScreen;
 use super::editor::State;
 use super::export::Notice;
 use crate::kit::el::{El, button, el};
@@ -26,7 +26,7 @@ use crate::shell::host::Request;
 const LAB_SHOWN: Duration = Duration::from_millis(400);
 
 /// Builds the import report below the figure. It is empty for a source in the native figure notation.
-pub fn view(drawing: Drawing) -> El {
+pub fn view(drawing: DrawScreen) -> El {
     let editor = drawing.editor;
     let names = Memo::new(move || editor.with(|it| Vec::from_iter((1..).zip(it.diagrams()).map(entry))));
     let said = Memo::new(move || {
@@ -100,7 +100,7 @@ fn history(editor: &Editor) -> Option<String> {
 
 /// Opens the operation history in the Lab, which shows its consistency verdicts. Shows an error instead if it
 /// cannot be parsed.
-fn judge(drawing: Drawing) {
+fn judge(drawing: DrawScreen) {
     let Some(text) = drawing.editor.with_untracked(history) else { return };
     spawn_local(async move {
         let title = say!("figure.history-title").to_owned();

@@ -18,7 +18,7 @@ pub fn panel(editor: State) -> El {
     follow(move || text.set(editor.with(|editor| editor.source().to_owned())));
     let mistakes = Memo::new(move || editor.with(|editor| editor.mistakes().to_vec()));
     let line = Memo::new(move || editor.with(lightcone_app::editor::Editor::selected_line));
-    let underlined = |Mistake { line, column, says }| lightcone_exercises::Mistake {
+    let underlined = |Mistake { line, column, says }| lightcone_exercises::SourceError {
         line,
         column,
         what: says,

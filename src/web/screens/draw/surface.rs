@@ -6,7 +6,7 @@ mod input;
 use std::rc::Rc;
 
 use lightcone_diagram::Theme;
-use lightcone_diagram::lettered::{Gesture, Layout, Lettered, Place, Viewport, monochrome};
+use lightcone_diagram::lettered::{Gesture, Layout, EventDiagram, Place, Viewport, monochrome};
 use lightcone_diagram::shape::Point;
 use web_sys::Event;
 
@@ -18,7 +18,7 @@ use crate::kit::words::say;
 /// The callbacks that supply an interactive diagram's content and handle its input.
 pub struct Behaviour {
     /// A callback that returns the diagram. The diagram is redrawn whenever a signal that it reads changes.
-    pub figure: Box<dyn Fn() -> Lettered>,
+    pub figure: Box<dyn Fn() -> EventDiagram>,
     /// A callback that returns whether a drag may start at a position. Elsewhere, touch input scrolls.
     pub can_drag: Box<dyn Fn(Place) -> bool>,
     /// Called for each gesture, such as a tap or a drop.

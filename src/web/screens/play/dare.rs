@@ -1,7 +1,7 @@
 //! The headline above the playground. It shows the current dare (a short challenge) with a menu of all dares,
 //! or a returning user's next activity.
 
-use lightcone_app::next::Thing;
+use lightcone_app::next::PathItem;
 use lightcone_app::play::{DareCard, Dares, PlayMsg, Playground};
 use lightcone_course::scenes::shop::Dare;
 use web_sys::MouseEvent;
@@ -37,9 +37,9 @@ pub(super) fn welcome(play: Play, is_touched: Memo<bool>) -> Welcome {
     });
     let next = Memo::new(move || {
         let is_wanted = !play.is_lecture() && next::is_later_visit(play.host);
-        is_wanted.then(|| next::after(play.host, None)).filter(|next| !matches!(next.thing, Thing::Dare(_)))
+        is_wanted.then(|| next::after(play.host, None)).filter(|next| !matches!(next.thing, PathItem::Dare(_)))
     });
-    let is_led_here = Dare::ALL.into_iter().any(|dare| next::has_led_to(Thing::Dare(dare)));
+    let is_led_here = Dare::ALL.into_iter().any(|dare| next::has_led_to(PathItem::Dare(dare)));
     let shown = Memo::new(move || next.get().filter(|_| !stays.get() && !is_led_here));
     Welcome { next, shown, stays }
 }
@@ -66,7 +66,7 @@ pub(super) fn headlines(play: Play, Welcome { shown, stays, .. }: Welcome) -> [E
 /// Builds the buttons for continuing after a completed dare. While dares remain, only the next dare is
 /// offered in an embedded page, in lecture mode, or if the user has left the learning path.
 fn ways_on(play: Play, dare: Option<Dare>, are_all_met: bool) -> Vec<El> {
-    let (host, ended) = (play.host, dare.map(Thing::Dare));
+    let (host, ended) = (play.host, dare.map(PathItem::Dare));
     let to_dare = |class, msg| {
         let show = move || {
             play.send(msg);
@@ -79,7 +79,7 @@ fn ways_on(play: Play, dare: Option<Dare>, are_all_met: bool) -> Vec<El> {
         return vec![to_dare("primary", PlayMsg::NextDare)];
     }
     match next::after(host, ended) {
-        Next { thing: Thing::Dare(dare), .. } => vec![to_dare("primary", PlayMsg::ShowDare(dare as usize))],
+        Next { thing: PathItem::Dare(dare), .. } => vec![to_dare("primary", PlayMsg::ShowDare(dare as usize))],
         next if are_all_met => vec![next.button(host)],
         next => vec![to_dare("link", PlayMsg::NextDare), next.button(host)],
     }

@@ -1,8 +1,8 @@
 //! The front page's introduction to Lightcone, and its links to the other screens.
 
-use lightcone_app::next::Thing;
+use lightcone_app::next::PathItem;
 use lightcone_app::puzzle;
-use lightcone_app::route::{Route, Teaching};
+use lightcone_app::route::{Route, TeachRoute};
 use lightcone_course::lesson::syllabus;
 
 use super::dare::Welcome;
@@ -28,7 +28,7 @@ pub(super) fn ways(host: Host, welcome: Welcome) -> El {
     // A teacher's course starts at its map. A returning user already has a button in the headline.
     let way_in = move || match syllabus::core_path().next().filter(|_| !host.course.get().is_listed) {
         _ if welcome.next.with(Option::is_some) => None,
-        Some(first) if next::is_done(host, Thing::Lesson(first.id)) => None,
+        Some(first) if next::is_done(host, PathItem::Lesson(first.id)) => None,
         Some(first) => Some(link_to(host, &format!("#{}", first.id)).text(say!("front.first-lesson"))),
         None => Some(link(Route::Course(None), say!("front.learn"))),
     };
@@ -38,7 +38,7 @@ pub(super) fn ways(host: Host, welcome: Welcome) -> El {
     };
     let more = el("p")
         .shows(move || Vec::from_iter(way_in()))
-        .child(link(Route::Teach(Teaching::Plan), say!("front.for-teachers")))
+        .child(link(Route::Teach(TeachRoute::Plan), say!("front.for-teachers")))
         .shows(to_notes);
     el("nav").class("play-ways").attr("aria-label", say!("front.ways")).children([
         way(Route::Step(puzzle::Address::default()), say!("front.do-step"), say!("front.step-says")),

@@ -37,7 +37,7 @@ pub fn track_other_tabs() {
 
 /// The state of the mock exam screen. Copies of this handle share state.
 #[derive(Clone, Copy)]
-struct Desk {
+struct ExamScreen {
     exam: StoredValue<Exam>,
     problems: StoredValue<Vec<Problem>>,
     sitting: RwSignal<Sitting>,
@@ -58,7 +58,7 @@ pub fn view(host: Host, path: &str) -> Vec<El> {
         Err(why) => return vec![setup::view(Some(why).filter(|_| !path.is_empty()))],
     };
     let at = storage::of_tab(&setting(&exam)).and_then(|at| at.parse().ok()).unwrap_or(0);
-    let desk = Desk {
+    let desk = ExamScreen {
         problems: StoredValue::new(exam.addresses().map(Address::problem).collect()),
         sitting: RwSignal::new(stored(&exam)),
         at: RwSignal::new(exam.kinds.len().min(at)),
@@ -104,7 +104,7 @@ fn print() -> El {
     button("link", || drop(window().print())).text(say!("exam.print"))
 }
 
-impl Desk {
+impl ExamScreen {
     /// Applies `change` to the exam's saved answers. They are reloaded first, because another tab may have
     /// modified them.
     fn change(self, change: impl FnOnce(&mut Sitting)) {

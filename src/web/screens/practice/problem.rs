@@ -6,7 +6,7 @@ use std::rc::Rc;
 use lightcone_analysis::practice::{Answer, Kind, Problem, Property, Task};
 use lightcone_app::editor::{Editor, Stamps};
 use lightcone_app::practice::{Attempt, Feedback};
-use lightcone_diagram::lettered::{Lettered, Target};
+use lightcone_diagram::lettered::{EventDiagram, Target};
 use lightcone_formats::notation::source::{from_run, to_run};
 
 use super::{sheet, stamps, unfinished};
@@ -241,7 +241,7 @@ fn drawing(attempt: RwSignal<Attempt>, source: RwSignal<String>, property: Prope
     };
     let first = source.get_untracked();
     let editor = if has_aids { Editor::new(&first, stamps) } else { Editor::unaided(&first) };
-    editor::embedded(source, editor, move |figure: &mut Lettered| {
+    editor::embedded(source, editor, move |figure: &mut EventDiagram| {
         attempt.with(|attempt| attempt.show_marking(figure));
     })
 }

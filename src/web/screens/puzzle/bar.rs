@@ -4,10 +4,10 @@
 use std::time::Duration;
 
 use lightcone_app::puzzle::{Game, GameMsg, Next, Phase, Round};
-use lightcone_course::board::Verb;
+use lightcone_course::board::MoveKind;
 use web_sys::{Element, Event, HtmlElement};
 
-use super::Table;
+use super::GameHandle;
 use crate::kit::dom;
 use crate::kit::el::{El, button, el};
 use crate::kit::icons::{ANEW, BACK, STAR, icon};
@@ -47,12 +47,12 @@ fn name(game: &Game) -> Option<String> {
 
 /// Builds the button for the game's next action. It remains during playback, so that it keeps focus and a
 /// second tap does nothing.
-pub(super) fn primary(table: Table, class: &str) -> El {
+pub(super) fn primary(table: GameHandle, class: &str) -> El {
     leading(table, class, to_cures)
 }
 
 /// Builds the button for the game's next action. It calls `choose` when that action is to pick a fix.
-fn leading(table: Table, class: &str, choose: impl Fn(&Element) + 'static) -> El {
+fn leading(table: GameHandle, class: &str, choose: impl Fn(&Element) + 'static) -> El {
     let (own, name) = (button(class, || {}), table.part(name));
     let at = own.raw().clone();
     let go_on = move |_: Event| match table.read(Game::next) {
@@ -66,7 +66,7 @@ fn leading(table: Table, class: &str, choose: impl Fn(&Element) + 'static) -> El
         .flag_by("aria-disabled", move || table.get(Game::next) == Some(Next::Wait))
 }
 
-pub(super) fn view(table: Table, onward: Option<El>) -> El {
+pub(super) fn view(table: GameHandle, onward: Option<El>) -> El {
     let (bar, next) = (el("div").class("game-bar"), table.part(Game::next));
     let can_play = table.part(|game| game.phase() == Phase::Playing && game.board().harm().is_none());
     let action = |class: &str, name: &str, path: &str, msg: GameMsg| {
@@ -112,7 +112,7 @@ pub(super) fn view(table: Table, onward: Option<El>) -> El {
 }
 
 /// Builds the menu of a puzzle's candidate fixes, or returns `None` if it offers no such list.
-fn cure_menu(table: Table) -> Option<El> {
+fn cure_menu(table: GameHandle) -> Option<El> {
     let spec = table.read(|game| game.spec().cloned()).filter(|spec| !spec.has_slots())?;
     let own = menu::menu(say!("puzzles.which-cure"));
     let offered = spec.cures.iter().enumerate().filter(|(_, cure)| !cure.is_hidden);
@@ -144,16 +144,16 @@ fn to_cures(from: &Element) {
     }
 }
 
-fn left(game: &Game, verb: Verb) -> u8 {
+fn left(game: &Game, verb: MoveKind) -> u8 {
     game.board().left().count(verb).unwrap_or(0)
 }
 
-fn tool(table: Table, verb: Verb) -> Option<El> {
+fn tool(table: GameHandle, verb: MoveKind) -> Option<El> {
     let name = match verb {
-        Verb::Lose => say!("puzzles.lose"),
-        Verb::Copy => say!("puzzles.copy"),
-        Verb::Restart => say!("puzzles.restart"),
-        Verb::Deliver | Verb::Ring | Verb::Script => return None,
+        MoveKind::Lose => say!("puzzles.lose"),
+        MoveKind::Copy => say!("puzzles.copy"),
+        MoveKind::Restart => say!("puzzles.restart"),
+        MoveKind::Deliver | MoveKind::Ring | MoveKind::Script => return None,
     };
     let left = move || table.get(|game| left(game, verb));
     let tool = button("game-tool", move || table.send(GameMsg::Tool(verb)))
@@ -163,16 +163,16 @@ fn tool(table: Table, verb: Verb) -> Option<El> {
     Some(tool.text(name).text(" ").child(el("b").text_by(move || left().to_string())))
 }
 
-fn count(table: Table) -> El {
+fn count(table: GameHandle) -> El {
     let parts = table.part(|game| {
         let moves = game.board().columns().len();
         let made =
             if moves == 1 { say!("puzzles.one-move").to_owned() } else { say!("puzzles.moves", moves) };
         let budgets = game.budgets().into_iter().filter_map(|(verb, left)| match verb {
             _ if game.phase() != Phase::Playing || game.board().harm().is_some() => None,
-            Verb::Ring => Some(say!("puzzles.rings-left", left)),
-            Verb::Deliver => Some(say!("puzzles.deliveries-left", left)),
-            Verb::Lose | Verb::Copy | Verb::Restart | Verb::Script => None,
+            MoveKind::Ring => Some(say!("puzzles.rings-left", left)),
+            MoveKind::Deliver => Some(say!("puzzles.deliveries-left", left)),
+            MoveKind::Lose | MoveKind::Copy | MoveKind::Restart | MoveKind::Script => None,
         });
         let made = game.par().map_or(made.clone(), |par| say!("puzzles.against-par", made, par));
         (made, game.has_star(), Vec::from_iter(budgets))

@@ -1,11 +1,11 @@
 //! The panel beside a puzzle board after the bug is found: the rounds, the patch (an incomplete fix), the
 //! controls for assembling or choosing a fix, and the bug's name.
 
-use lightcone_app::puzzle::{CureStatus, Game, GameMsg, Round};
-use lightcone_course::lesson::puzzle::{Cure, PuzzleSpec};
+use lightcone_app::puzzle::{FixStatus, Game, GameMsg, Round};
+use lightcone_course::lesson::puzzle::{OfferedFix, PuzzleSpec};
 use web_sys::MouseEvent;
 
-use super::{Table, bar};
+use super::{GameHandle, bar};
 use crate::kit::double_tap::FirstTap;
 use crate::kit::el::{El, button, el};
 use crate::kit::words::say;
@@ -19,7 +19,7 @@ fn name(round: Round) -> &'static str {
 }
 
 /// Builds a button for each round of the puzzle, or returns `None` unless it has several.
-pub(super) fn rounds(table: Table) -> Option<El> {
+pub(super) fn rounds(table: GameHandle) -> Option<El> {
     let all = table.read(Game::rounds);
     let round = |round: Round| {
         let open = move || {
@@ -44,7 +44,7 @@ pub(super) fn rounds(table: Table) -> Option<El> {
 
 /// Builds the task and explanation for a round. If `is_folded` is set or the puzzle has rounds, the bug's
 /// name stays collapsed until it is no longer a spoiler.
-pub(super) fn text(table: Table, round: Round, is_folded: bool) -> Vec<El> {
+pub(super) fn text(table: GameHandle, round: Round, is_folded: bool) -> Vec<El> {
     let Some(spec) = table.read(|game| game.spec().cloned()) else { return Vec::new() };
     let has_rounds = !table.read(Game::rounds).is_empty();
     let task = match (round, spec.patch()) {
@@ -69,7 +69,7 @@ fn bug(spec: &PuzzleSpec, prose: El) -> El {
 
 /// Builds a collapsed section with the bug's name and explanation, which would give away the fix. While the
 /// learner is still assembling a fix, expanding it shows only the name.
-pub(super) fn folded(table: Table, spec: &PuzzleSpec) -> El {
+pub(super) fn folded(table: GameHandle, spec: &PuzzleSpec) -> El {
     let has_slots = spec.has_slots();
     let prose = el("div")
         .has_by("hidden", move || has_slots && !table.get(|game| game.is_bug_known() || game.is_cured()));
@@ -81,14 +81,14 @@ pub(super) fn folded(table: Table, spec: &PuzzleSpec) -> El {
 
 /// Builds a status paragraph that shows the lesson HTML returned by `html`, and is hidden while there is
 /// none.
-pub(super) fn note(table: Table, class: &str, html: impl Fn(&Game) -> Option<&str> + 'static) -> El {
+pub(super) fn note(table: GameHandle, class: &str, html: impl Fn(&Game) -> Option<&str> + 'static) -> El {
     let html = table.part(move |game| html(game).unwrap_or_default().to_owned());
     el("p").class(class).attr("role", "status").prop_by("innerHTML", move || html.get())
 }
 
 /// Builds a note that quotes the rule at which an attack on the fix has paused, since the list of rules may
 /// be off screen.
-pub(super) fn rule(table: Table, class: &str) -> El {
+pub(super) fn rule(table: GameHandle, class: &str) -> El {
     note(table, class, |game| {
         let version = game.version().filter(|_| game.is_cure_on_board() && !game.is_defended())?;
         Some(&version.rules.get(version.guilty?)?.sentence)
@@ -96,12 +96,12 @@ pub(super) fn rule(table: Table, class: &str) -> El {
     .attr("data-guilty", say!("rounds.guilty"))
 }
 
-fn patch(table: Table, nth: usize, cure: &Cure) -> El {
+fn patch(table: GameHandle, nth: usize, cure: &OfferedFix) -> El {
     let why = note(table, "duel-why", move |game| game.reason(nth).filter(|_| game.board().harm().is_some()));
     el("div").class("duel-patch").children([el("p").html(&cure.patch), why])
 }
 
-fn slots(table: Table, spec: &PuzzleSpec) -> El {
+fn slots(table: GameHandle, spec: &PuzzleSpec) -> El {
     let mut sentence = el("div").class("duel-sentence").child(el("b").text(say!("rounds.assemble")));
     // On a phone, the button below the slots disappears when tapped, and a slot moves under the finger.
     let tried = FirstTap::new();
@@ -143,7 +143,7 @@ fn words(text: &str) -> Option<El> {
 }
 
 /// Builds the checklist of requirements that a fix must meet.
-pub(super) fn checklist(table: Table) -> El {
+pub(super) fn checklist(table: GameHandle) -> El {
     let items = table.part(Game::checklist);
     let item = |(item, has_passed): (String, Option<bool>)| {
         let (class, state) = match has_passed {
@@ -161,23 +161,23 @@ pub(super) fn checklist(table: Table) -> El {
         .shows(move || items.get().into_iter().map(item).collect())
 }
 
-fn cures(table: Table, spec: &PuzzleSpec) -> El {
+fn cures(table: GameHandle, spec: &PuzzleSpec) -> El {
     let all = Vec::from_iter(
         spec.cures
             .iter()
             .enumerate()
             .filter(|(nth, cure)| !cure.is_hidden || table.read(Game::cure) == Some(*nth)),
     );
-    let cure = |(nth, cure): (usize, &Cure)| {
+    let cure = |(nth, cure): (usize, &OfferedFix)| {
         let status = table.part(move |game| game.cure_status(nth).cloned());
         let verdict = move || match status.get() {
             None => "",
-            Some(CureStatus::SameOrder) => say!("puzzles.same-order"),
-            Some(CureStatus::Open) => say!("puzzles.open"),
-            Some(CureStatus::OtherOrder) => say!("puzzles.other-order"),
-            Some(CureStatus::Refuted(_)) => say!("puzzles.refuted"),
-            Some(CureStatus::Holds(_)) => say!("puzzles.holds"),
-            Some(CureStatus::Unproven(_)) => say!("puzzles.unproven"),
+            Some(FixStatus::SameOrder) => say!("puzzles.same-order"),
+            Some(FixStatus::Open) => say!("puzzles.open"),
+            Some(FixStatus::OtherOrder) => say!("puzzles.other-order"),
+            Some(FixStatus::Refuted(_)) => say!("puzzles.refuted"),
+            Some(FixStatus::Holds(_)) => say!("puzzles.holds"),
+            Some(FixStatus::Unproven(_)) => say!("puzzles.unproven"),
         };
         let reason = table.part(move |game| game.reason(nth).unwrap_or_default().to_owned());
         let is_current = move || table.get(Game::cure) == Some(nth);
@@ -190,7 +190,7 @@ fn cures(table: Table, spec: &PuzzleSpec) -> El {
             .class("game-cure")
             .class_by("is-current", is_current)
             .class_by("is-tried", move || status.with(Option::is_some))
-            .class_by("is-sound", move || status.with(|status| matches!(status, Some(CureStatus::Holds(_)))))
+            .class_by("is-sound", move || status.with(|status| matches!(status, Some(FixStatus::Holds(_)))))
             .children([
                 choose.html(&cure.sentence),
                 told.has_by("hidden", move || status.with(Option::is_none)),

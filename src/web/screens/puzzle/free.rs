@@ -8,12 +8,12 @@ use lightcone_app::puzzle::{Address, Game, GameMsg};
 use lightcone_app::route::{Form, Route};
 use lightcone_app::shell::Screen;
 use lightcone_app::titles;
-use lightcone_course::board::{Budget, Verb};
+use lightcone_course::board::{Budget, MoveKind};
 use lightcone_course::puzzle::assertions;
 use lightcone_course::scenes::{self, RunSpec, sandbox};
 use lightcone_words::translate;
 
-use super::{Hooks, Step, Table, alert, fragment, game, heading};
+use super::{Hooks, Step, GameHandle, alert, fragment, game, heading};
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::prelude::*;
 use crate::kit::split::SplitPoint;
@@ -110,7 +110,7 @@ fn choice(problem: &str) -> El {
 fn board(step: Step, play: &FreePlay) -> El {
     let (game, problem) = play.game();
     let (start, own) = (run_of(&play.address(&game)), play.clone());
-    let table = Table::new(game, Hooks::default());
+    let table = GameHandle::new(game, Hooks::default());
     let address = table.part(move |game| own.address(game));
     follow(move || {
         step.own.set_value(Some(address.get()));
@@ -122,7 +122,7 @@ fn board(step: Step, play: &FreePlay) -> El {
         let name = if is_lab { say!("free-play.to-lab") } else { say!("free-play.to-sandbox") };
         button("link", move || step.host.show(screen.clone())).text(name)
     });
-    let can_deliver = table.part(|game| game.can_use(Verb::Deliver));
+    let can_deliver = table.part(|game| game.can_use(MoveKind::Deliver));
     let rest = button("", move || table.send(GameMsg::DeliverRest))
         .flag_by("aria-disabled", move || !can_deliver.get())
         .text(say!("free-play.deliver-rest"));
@@ -168,9 +168,9 @@ fn about(run: &RunSpec) -> El {
 }
 
 /// Builds the form for changing the fault budget, and the button that expands it.
-fn budget(table: Table, play: FreePlay) -> [El; 2] {
+fn budget(table: GameHandle, play: FreePlay) -> [El; 2] {
     let (is_open, chosen) = (RwSignal::new(false), StoredValue::new(play.budget));
-    let field = |name: &str, verb: Verb, set: fn(&mut Budget, Option<u8>)| {
+    let field = |name: &str, verb: MoveKind, set: fn(&mut Budget, Option<u8>)| {
         let own = play.budget.count(verb);
         let counts =
             (0..=u8::MAX).map(Some).filter(|count| matches!(count, Some(0..=5 | 20)) || *count == own);
@@ -181,16 +181,16 @@ fn budget(table: Table, play: FreePlay) -> [El; 2] {
         let choose = move |event: web_sys::Event| {
             chosen.update_value(|budget| set(budget, event_target_value(&event).parse().ok()));
         };
-        let options = counts.chain((verb == Verb::Ring).then_some(None)).map(option);
+        let options = counts.chain((verb == MoveKind::Ring).then_some(None)).map(option);
         el("label").text(name).child(el("select").children(options).on("change", choose))
     };
     let fields = [
-        field(say!("free-play.losses"), Verb::Lose, |budget, count| budget.losses = count.unwrap_or(0)),
-        field(say!("free-play.copies"), Verb::Copy, |budget, count| budget.copies = count.unwrap_or(0)),
-        field(say!("free-play.restarts"), Verb::Restart, |budget, count| {
+        field(say!("free-play.losses"), MoveKind::Lose, |budget, count| budget.losses = count.unwrap_or(0)),
+        field(say!("free-play.copies"), MoveKind::Copy, |budget, count| budget.copies = count.unwrap_or(0)),
+        field(say!("free-play.restarts"), MoveKind::Restart, |budget, count| {
             budget.restarts = count.unwrap_or(0);
         }),
-        field(say!("free-play.timers"), Verb::Ring, |budget, count| budget.rings = count),
+        field(say!("free-play.timers"), MoveKind::Ring, |budget, count| budget.rings = count),
     ];
     let opener = button("", move || is_open.update(|is_open| *is_open = !*is_open))
         .flag_by("aria-expanded", move || is_open.get())

@@ -1,11 +1,11 @@
 //! The full view of a puzzle: the board beside its rules, its program and the current round's task.
 
-use lightcone_app::puzzle::{Game, GameMsg, Light, Next, Phase, Round, Stamps};
+use lightcone_app::puzzle::{Game, GameMsg, HighlightReason, Next, Phase, Round, Stamps};
 use lightcone_app::shell::Screen;
 use lightcone_course::lesson::puzzle::Rule;
 use web_sys::Event;
 
-use super::{Table, duel, ladder, own, stage};
+use super::{GameHandle, duel, ladder, own, stage};
 use crate::kit::dom;
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::memo::Memo;
@@ -20,7 +20,7 @@ const NARROW: &str = "(max-width: 900px)";
 
 /// Binds `heading` to the goal of the fix being played, or else to the puzzle's own goal `given`, which is
 /// HTML.
-pub fn goal(heading: El, table: Table, given: String) -> El {
+pub fn goal(heading: El, table: GameHandle, given: String) -> El {
     let goal = table.part(move |game| game.goal().unwrap_or(&given).to_owned());
     heading.prop_by("innerHTML", move || goal.get())
 }
@@ -30,7 +30,7 @@ pub fn goal(heading: El, table: Table, given: String) -> El {
 ///
 /// If `onward` is given, the game belongs to the Step screen's puzzle list, where the bug's name stays
 /// collapsed until a fix has been judged.
-pub fn view(host: Host, table: Table, head: El, text: &str, onward: Option<El>) -> El {
+pub fn view(host: Host, table: GameHandle, head: El, text: &str, onward: Option<El>) -> El {
     let has_program = RwSignal::new(false);
     let is_won = table.part(|game| game.won().is_some());
     let is_begun = table.part(|game| game.phase() == Phase::Playing && !game.board().columns().is_empty());
@@ -86,8 +86,8 @@ pub fn view(host: Host, table: Table, head: El, text: &str, onward: Option<El>) 
         .class_by("is-writing", move || is_writing.get())
         .class_by("is-defending", move || table.get(Game::is_defending))
         .class_by("is-drafting", move || is_drafting.get())
-        .class_by("has-harm", move || table.shown.with(|it| it.light == Light::Guilty))
-        .class_by("is-cured", move || table.shown.with(|it| it.light == Light::Cure))
+        .class_by("has-harm", move || table.shown.with(|it| it.light == HighlightReason::Guilty))
+        .class_by("is-cured", move || table.shown.with(|it| it.light == HighlightReason::Cure))
         .class_by("is-begun", move || is_begun.get())
         .class_by("is-won", move || is_won.get())
         .class_by("is-ending", move || is_ending.get())
@@ -96,7 +96,7 @@ pub fn view(host: Host, table: Table, head: El, text: &str, onward: Option<El>) 
 
 /// In the one-column layout, scrolls to the board and its caption whenever an outcome or a replay starts or
 /// ends. While a fix is being drafted, it scrolls to the fix instead.
-fn follow_ending(table: Table, stage: &El, is_ending: Memo<bool>, is_drafting: Memo<bool>) {
+fn follow_ending(table: GameHandle, stage: &El, is_ending: Memo<bool>, is_drafting: Memo<bool>) {
     let (stage, mut was_ending) = (stage.raw().clone(), false);
     let state = table.part(|game| (game.cure(), game.is_running(), game.is_writing(), game.mistake()));
     follow(move || {
@@ -119,7 +119,7 @@ fn follow_ending(table: Table, stage: &El, is_ending: Memo<bool>, is_drafting: M
 }
 
 /// Moves focus to the primary button when the focused element disappears, for example when playback ends.
-fn keeping_focus(table: Table, game: El) -> El {
+fn keeping_focus(table: GameHandle, game: El) -> El {
     let (own, state) = (game.raw().clone(), table.part(|game| (game.next(), game.is_writing())));
     let last = StoredValue::new_local(None::<web_sys::Element>);
     follow(move || {
@@ -143,7 +143,7 @@ fn keeping_focus(table: Table, game: El) -> El {
 }
 
 /// Adds cues to a scrolling text that show whether there is more content above or below.
-fn with_cues(table: Table, text: El, has_program: RwSignal<bool>) -> El {
+fn with_cues(table: GameHandle, text: El, has_program: RwSignal<bool>) -> El {
     let (own, size, hidden) = (text.raw().clone(), dom::size_of(&text), RwSignal::new((false, false)));
     let measure = move || {
         let above = f64::from(own.scroll_top());
@@ -162,7 +162,7 @@ fn with_cues(table: Table, text: El, has_program: RwSignal<bool>) -> El {
 
 /// Scrolls the side panel to the currently relevant item: the rule or line that just ran, the bug's name, or
 /// the verdict on a fix.
-fn follow_subject(table: Table, text: &El, has_program: RwSignal<bool>) {
+fn follow_subject(table: GameHandle, text: &El, has_program: RwSignal<bool>) {
     let text = text.raw().clone();
     let subject = table.part(|game| {
         let is_over = game.board().harm().is_some();
@@ -195,12 +195,12 @@ fn follow_subject(table: Table, text: &El, has_program: RwSignal<bool>) {
     });
 }
 
-fn rules(table: Table) -> El {
+fn rules(table: GameHandle) -> El {
     let rules = table.part(|game| game.version().map(|version| version.rules.clone()).unwrap_or_default());
     el("ul").class("game-rules").attr("aria-label", say!("puzzles.rules")).shows(move || {
         let origin = move || {
             let is_patch = table.get(Game::round) == Round::Patch;
-            let is_cure = table.shown.with(|shown| shown.light == Light::Cure);
+            let is_cure = table.shown.with(|shown| shown.light == HighlightReason::Cure);
             match (is_patch, is_cure) {
                 (true, _) => say!("rounds.patched"),
                 (_, true) => say!("puzzles.cure"),
@@ -222,7 +222,7 @@ fn rules(table: Table) -> El {
     })
 }
 
-fn program(table: Table) -> El {
+fn program(table: GameHandle) -> El {
     let text = table.part(|game| game.board().run().program().unwrap_or_default().to_owned());
     el("pre").class("game-program").shows(move || {
         let line = |(number, line): (u32, &str)| {
@@ -237,7 +237,7 @@ fn program(table: Table) -> El {
 
 /// Builds the secondary controls: show the program, watch the fault-free run, open the Lab, and choose
 /// timestamps. In lessons and on the learning path, the advanced ones share a menu.
-fn more(host: Host, table: Table, has_program: RwSignal<bool>) -> El {
+fn more(host: Host, table: GameHandle, has_program: RwSignal<bool>) -> El {
     let is_cure = move || table.get(|game| game.round() != Round::Break && game.rounds().is_empty());
     // Use one button for both actions, so that it keeps focus.
     let back = button("link", move || {
@@ -284,7 +284,7 @@ fn all_stamps() -> [(Stamps, &'static str); 3] {
 }
 
 /// Builds the drop-down that selects which timestamps the board shows.
-pub fn stamps(table: Table) -> El {
+pub fn stamps(table: GameHandle) -> El {
     let all = all_stamps();
     let choose = move |event: Event| {
         let chosen = all.iter().find(|(_, name)| *name == event_target_value(&event));

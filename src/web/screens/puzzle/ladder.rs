@@ -1,7 +1,7 @@
 //! The puzzle list (the ladder): the main sequence by name, the optional puzzles in a collapsed list, and the
 //! progress saved in this browser.
 
-use lightcone_app::next::Thing;
+use lightcone_app::next::PathItem;
 use lightcone_app::practice::ways::PUZZLES;
 use lightcone_app::puzzle::ladder::{END, Ladder};
 use lightcone_app::puzzle::marks::{HELPED, Marks, moves_key, round_key};
@@ -38,7 +38,7 @@ pub(super) fn record_round(id: &str, round: Round, mark: &str) {
 /// Returns whether the learner reached this puzzle from the learning path, rather than by working through the
 /// puzzle list.
 pub(super) fn is_on_path(id: &str) -> bool {
-    PUZZLES.iter().any(|drill| drill.id == id && next::has_led_to(Thing::Puzzle(drill.id)))
+    PUZZLES.iter().any(|drill| drill.id == id && next::has_led_to(PathItem::Puzzle(drill.id)))
 }
 
 /// Returns a label with a puzzle's title and its position in the puzzle list.

@@ -4,7 +4,7 @@
 use lightcone_app::debugger::CodeMarks;
 use lightcone_app::puzzle::{Game, GameMsg, Round};
 
-use super::{Table, bar, duel};
+use super::{GameHandle, bar, duel};
 use crate::kit::code_field::{self, CodeField};
 use crate::kit::drafts;
 use crate::kit::el::{El, button, el, follow};
@@ -12,7 +12,7 @@ use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
-pub(super) fn view(table: Table) -> Vec<El> {
+pub(super) fn view(table: GameHandle) -> Vec<El> {
     let Some(spec) = table.read(|game| game.spec().cloned()) else { return Vec::new() };
     let first = table.read(|game| game.own().unwrap_or(&spec.given.text).to_owned());
     let (guilty, text) = (spec.given.guilty_lines(&first), RwSignal::new(first.clone()));

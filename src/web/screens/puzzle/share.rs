@@ -7,7 +7,7 @@ use lightcone_app::shell::Screen;
 use lightcone_course::lesson::syllabus::puzzle_sets;
 use wasm_bindgen_futures::spawn_local;
 
-use super::{Table, fragment, free};
+use super::{GameHandle, fragment, free};
 use crate::kit::dialog;
 use crate::kit::el::{El, button, el};
 use crate::kit::painter::{self, Painter};
@@ -20,7 +20,7 @@ use crate::shell::{address, library};
 const ID: &str = "challenge";
 
 /// Builds the *Share* and *Challenge a friend* buttons, and the challenge dialog.
-pub(super) fn view(host: Host, table: Table) -> [El; 3] {
+pub(super) fn view(host: Host, table: GameHandle) -> [El; 3] {
     let challenge = RwSignal::new(None::<(Sharing, Puzzle)>);
     let open = move |has_poster: bool| {
         let Screen::Step(shown) = untrack(|| host.screen()) else { return };
@@ -88,7 +88,7 @@ fn goal(puzzle: &Puzzle) -> String {
 }
 
 /// Builds a picture of the puzzle's failure, and a button that downloads it.
-fn poster(table: Table, puzzle: &Puzzle) -> Vec<El> {
+fn poster(table: GameHandle, puzzle: &Puzzle) -> Vec<El> {
     let file = format!("lightcone-{}.png", puzzle.id);
     let poster = table.read(|game| game.poster(&goal(puzzle))).unwrap_or_default();
     let picture =

@@ -10,7 +10,7 @@ use lightcone_diagram::{Theme, svg};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event};
 
-use super::{Table, bar};
+use super::{GameHandle, bar};
 use crate::kit::dom;
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::memo::Memo;
@@ -24,7 +24,7 @@ const NEXT_FOCUS: [&str; 3] = [".game-bar .primary", ".game-target[aria-disabled
 const EVENT: f64 = 24.0;
 
 /// Builds the puzzle board. `onward` is the button for leaving a solved puzzle.
-pub fn view(table: Table, onward: Option<El>) -> El {
+pub fn view(table: GameHandle, onward: Option<El>) -> El {
     let stage = el("section").class("game-stage").attr("aria-label", say!("puzzles.board"));
     let own = stage.raw().clone();
     stage.children([caption(table), picture(table), bar::view(table, onward)]).on(
@@ -48,7 +48,7 @@ fn keep_focus(stage: &Element, pressed: &Element) {
     }
 }
 
-fn caption(table: Table) -> El {
+fn caption(table: GameHandle) -> El {
     let (caption, undelivered) = (table.part(Game::caption), table.part(Game::undelivered));
     let has_mood = move |mood: Mood| move || caption.with(|caption| caption.mood == mood);
     let parts = move || {
@@ -66,7 +66,7 @@ fn caption(table: Table) -> El {
         })
 }
 
-fn picture(table: Table) -> El {
+fn picture(table: GameHandle) -> El {
     let (frame, shown) = (el("div").class("game-picture"), table.shown);
     let size = dom::size_of(&frame);
     let picture = Memo::new(move || match size.get() {
@@ -96,7 +96,7 @@ fn drawn(picture: Memo<BoardPicture>, part: fn(&BoardPicture) -> &Drawing) -> El
     el("div").attr("aria-hidden", "true").prop_by("innerHTML", move || text.get())
 }
 
-fn history(table: Table, picture: Memo<BoardPicture>) -> El {
+fn history(table: GameHandle, picture: Memo<BoardPicture>) -> El {
     let shown = table.shown;
     let event = move |nth: RwSignal<usize>| {
         let nth = nth.get_untracked();
@@ -115,7 +115,7 @@ fn history(table: Table, picture: Memo<BoardPicture>) -> El {
         .shows(move || Vec::from_iter(flight.get().map(|way| flying(table, way))))
 }
 
-fn flying(table: Table, [from, to]: [Point; 2]) -> El {
+fn flying(table: GameHandle, [from, to]: [Point; 2]) -> El {
     let letter = el("i").class("game-flight");
     for (name, value) in
         [("--x", to.x), ("--y", to.y), ("--from-x", from.x - to.x), ("--from-y", from.y - to.y)]
@@ -129,7 +129,7 @@ fn flying(table: Table, [from, to]: [Point; 2]) -> El {
     letter
 }
 
-fn front(table: Table, picture: Memo<BoardPicture>) -> El {
+fn front(table: GameHandle, picture: Memo<BoardPicture>) -> El {
     let target = move |target: RwSignal<Target>| {
         let tap =
             move || target.with_untracked(|target| target.msg).into_iter().for_each(|msg| table.send(msg));

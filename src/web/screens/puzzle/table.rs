@@ -4,7 +4,7 @@
 use std::rc::Rc;
 use std::time::Duration;
 
-use lightcone_app::puzzle::{Game, GameMsg, Phase, Shown};
+use lightcone_app::puzzle::{Game, GameMsg, Phase, GameView};
 use lightcone_course::board::Move;
 use lightcone_course::lesson::puzzle::PuzzleSpec;
 use wasm_bindgen_futures::spawn_local;
@@ -33,7 +33,7 @@ pub struct Hooks {
     /// Called after a winning move.
     pub on_win: Option<OnWin>,
     /// Called instead of giving a hint. To allow the hint, the callback sends [`GameMsg::Hint`].
-    pub on_hint: Option<Rc<dyn Fn(Table)>>,
+    pub on_hint: Option<Rc<dyn Fn(GameHandle)>>,
     /// Whether the game is a lesson step. If so, the controls for timestamps, the program and the Lab share
     /// one menu.
     pub is_in_lesson: bool,
@@ -43,13 +43,13 @@ pub struct Hooks {
 
 /// A reactive handle to a puzzle game. Copies of this handle share state.
 #[derive(Clone, Copy)]
-pub struct Table {
+pub struct GameHandle {
     game: StoredValue<Game, LocalStorage>,
     hooks: StoredValue<Hooks, LocalStorage>,
     changes: RwSignal<u32>,
     has_timer: StoredValue<bool>,
     has_slice: StoredValue<bool>,
-    pub(super) shown: Memo<Shown>,
+    pub(super) shown: Memo<GameView>,
 }
 
 /// Prepares all of a puzzle's programs to run in the interpreter. Must be called before creating a [`Game`].
@@ -79,7 +79,7 @@ fn unadmitted(game: &Game) -> Option<String> {
     game.program_to_search().filter(|text| !interpreter::is_admitted(text)).map(str::to_owned)
 }
 
-impl Table {
+impl GameHandle {
     /// Creates a handle to `game`, which lives as long as the calling view.
     pub fn new(mut game: Game, hooks: Hooks) -> Self {
         game.set_calm(dom::matches(CALM));

@@ -9,7 +9,7 @@ mod run;
 use std::time::Duration;
 
 use lightcone_app::{PageMsg, judged, titles};
-use lightcone_exercises::{Answer, Ask, Mistake, Report, Task, Verdict};
+use lightcone_exercises::{Answer, Ask, SourceError, Report, Task, Verdict};
 use wasm_bindgen_futures::spawn_local;
 
 use crate::kit::code_field::CodeField;
@@ -26,7 +26,7 @@ const PAUSE: Duration = Duration::from_millis(200);
 
 /// The version of the code that is in the editor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Which {
+enum CodeOrigin {
     Mine,
     /// The code from a shared link.
     Linked,
@@ -55,12 +55,12 @@ impl State {
 
 /// The state of an open exercise. Copies of this handle share state.
 #[derive(Clone, Copy)]
-struct Writing {
+struct OpenExercise {
     page: Page,
     id: StoredValue<String>,
     task: RwSignal<Option<Task>>,
     text: RwSignal<String>,
-    which: RwSignal<Which>,
+    which: RwSignal<CodeOrigin>,
     /// Whichever of the learner's code and the linked code is not in the editor. `None` if there is no link.
     other: StoredValue<Option<String>>,
     /// The code that *Start over* or the solution replaced, saved for undo.
@@ -114,12 +114,12 @@ fn name(id: &str) -> &'static str {
 /// Builds a self-contained view of the exercise `id`. `linked` is the code from a shared link, if one was
 /// opened.
 pub fn exercise(page: Page, id: &str, linked: Option<String>) -> El {
-    let writing = Writing {
+    let writing = OpenExercise {
         page,
         id: StoredValue::new(id.to_owned()),
         task: RwSignal::new(None),
         text: RwSignal::new(String::new()),
-        which: RwSignal::new(if linked.is_some() { Which::Linked } else { Which::Mine }),
+        which: RwSignal::new(if linked.is_some() { CodeOrigin::Linked } else { CodeOrigin::Mine }),
         other: StoredValue::new(None),
         before: RwSignal::new(None),
         state: RwSignal::new(State::Loading),
@@ -147,7 +147,7 @@ pub fn exercise(page: Page, id: &str, linked: Option<String>) -> El {
         )
 }
 
-impl Writing {
+impl OpenExercise {
     /// Fetches the exercise, restores the learner's saved code, and runs the first check.
     fn open(self, linked: Option<String>) {
         spawn_local(async move {
@@ -214,7 +214,7 @@ impl Writing {
         let is_other = |task: &Option<Task>| task.as_ref().is_some_and(|task| task.solution != text);
         let own = self.task.with_untracked(is_other) || storage::setting(&format!("shown-{id}")).is_none();
         let known = lightcone_exercises::TITLES.into_iter().map(|(id, _)| id).find(|it| *it == id);
-        if let Some(id) = known.filter(|_| own && self.which.get_untracked() == Which::Mine) {
+        if let Some(id) = known.filter(|_| own && self.which.get_untracked() == CodeOrigin::Mine) {
             solved::store(id);
             // A hand-in needs the passing code even after the editor's contents have changed.
             if storage::setting(&format!("shown-{id}")).is_none() {
@@ -230,7 +230,7 @@ impl Writing {
 
     /// Replaces the code, saves it if it is the learner's own, and schedules a check.
     fn set(self, text: String) {
-        if self.which.get_untracked() == Which::Mine {
+        if self.which.get_untracked() == CodeOrigin::Mine {
             storage::set_setting(&self.place(), &text);
         }
         self.text.set(text);
@@ -268,7 +268,7 @@ impl Writing {
 
     /// Builds the buttons that switch between the linked code and the learner's own.
     fn choice(self) -> El {
-        let one = |which: Which, words: &str| {
+        let one = |which: CodeOrigin, words: &str| {
             let show = move || {
                 if self.which.get_untracked() != which {
                     let now = self.text.get_untracked();
@@ -282,8 +282,8 @@ impl Writing {
         };
         el("div")
             .class("row")
-            .child(one(Which::Linked, say!("write.linked")))
-            .child(one(Which::Mine, say!("write.mine")))
+            .child(one(CodeOrigin::Linked, say!("write.linked")))
+            .child(one(CodeOrigin::Mine, say!("write.mine")))
     }
 
     fn is_kept(self) -> bool {
@@ -298,7 +298,7 @@ impl Writing {
     }
 
     /// Returns the source error reported by the latest check, if any.
-    fn mistake(self) -> Option<Mistake> {
+    fn mistake(self) -> Option<SourceError> {
         self.state.with(|state| match state.verdict() {
             Some(Verdict::Refused(mistake) | Verdict::Unwritten(mistake)) => Some(mistake.clone()),
             Some(Verdict::Broken(broken)) => broken.fault.clone(),

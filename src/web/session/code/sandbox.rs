@@ -28,7 +28,7 @@ use crate::kit::{dom, drafts, interpreter, texts};
 use crate::session::lab::free_play;
 use crate::session::lesson::guided;
 use crate::session::page::Page;
-use crate::session::page::remark::Remark;
+use crate::session::page::remark::BrowserNotice;
 use crate::shell::address;
 pub use divider::divider;
 use editor::Editor;
@@ -88,7 +88,7 @@ pub fn follow_link(page: Page, link: String, text: String, follow: fn(Page, &str
     if is_decided {
         return show(&text);
     }
-    page.remarks.update(|remarks| remarks.push(Remark::Found(say!("sandbox.loading").to_owned())));
+    page.remarks.update(|remarks| remarks.push(BrowserNotice::Found(say!("sandbox.loading").to_owned())));
     spawn_local(async move {
         let _ = interpreter::admit(&text).await;
         show(&text);

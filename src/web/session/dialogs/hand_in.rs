@@ -212,9 +212,9 @@ fn written_cure(heading: &str, diff: &[String]) -> El {
 
 /// The exercises whose code in this browser was not overwritten by a restore, as pairs of exercise id and the
 /// hand-in's code.
-type Kept = Vec<(String, String)>;
+type RestoreConflicts = Vec<(String, String)>;
 
-fn restore_button(page: Page, work: HandIn, restored: RwSignal<Option<Kept>>) -> El {
+fn restore_button(page: Page, work: HandIn, restored: RwSignal<Option<RestoreConflicts>>) -> El {
     let restore = move || {
         hand_in::note_restored(&work);
         let work = work.clone();
@@ -227,7 +227,7 @@ fn restore_button(page: Page, work: HandIn, restored: RwSignal<Option<Kept>>) ->
     button("", restore).text(say!("hand-in.restore"))
 }
 
-fn restored_report(page: Page, kept: Kept, is_partial: bool) -> Vec<El> {
+fn restored_report(page: Page, kept: RestoreConflicts, is_partial: bool) -> Vec<El> {
     let offer = |(id, text): (String, String)| {
         let says = el("span").text(&say!("hand-in.kept", id));
         let open = move || {

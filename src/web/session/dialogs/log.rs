@@ -12,7 +12,7 @@ use crate::kit::reading;
 use crate::kit::words::say;
 use crate::session::lab::logs;
 use crate::session::page::Page;
-use crate::session::page::logs::Reading;
+use crate::session::page::logs::ImportStatus;
 
 /// Returns the id, label and example value of each input field for the log parsing options.
 fn ways() -> [(&'static str, &'static str, &'static str); 9] {
@@ -57,7 +57,7 @@ pub fn sheet(page: Page) -> Vec<El> {
     });
     let inputs: Vec<El> = ways.iter().map(|(_, input)| input.clone()).collect();
     let rows = ways.map(|(name, input)| field(name, input));
-    let is_refused = matches!(page.logs.reading.get_untracked(), Reading::Refused(..));
+    let is_refused = matches!(page.logs.reading.get_untracked(), ImportStatus::Refused(..));
     let more = el("details")
         .child(el("summary").text(say!("log.how")))
         .child(el("p").class("muted small").text(say!("log.known-formats")))
@@ -77,7 +77,7 @@ pub fn sheet(page: Page) -> Vec<El> {
         } else if !before.is_empty() {
             logs::open_files(page, before, options);
         } else {
-            page.logs.reading.set(Reading::Refused(String::new(), say!("log.nothing-chosen").to_owned()));
+            page.logs.reading.set(ImportStatus::Refused(String::new(), say!("log.nothing-chosen").to_owned()));
         }
     };
     let body = el("div")
@@ -89,7 +89,7 @@ pub fn sheet(page: Page) -> Vec<El> {
         .child(field(say!("log.text"), text))
         .child(more);
     let submit = el("button").class("primary").attr("type", "submit").text(say!("log.open"));
-    let is_busy = move || matches!(page.logs.reading.get(), Reading::Under(_));
+    let is_busy = move || matches!(page.logs.reading.get(), ImportStatus::Under(_));
     let stop = move || vec![button("", move || page.logs.stop()).text(say!("log.stop"))];
     let foot = el("div")
         .class("sheet-foot")
@@ -106,9 +106,9 @@ fn field(name: &str, control: El) -> El {
 /// Builds the status line, which names the log being parsed or explains why parsing failed.
 fn says(page: Page) -> El {
     el("div").attr("aria-live", "polite").shows(move || match page.logs.reading.get() {
-        Reading::Nothing => Vec::new(),
-        Reading::Under(name) => vec![el("p").text(&say!("log.reading", name))],
-        Reading::Refused(name, why) => {
+        ImportStatus::Nothing => Vec::new(),
+        ImportStatus::Under(name) => vec![el("p").text(&say!("log.reading", name))],
+        ImportStatus::Refused(name, why) => {
             let says = if name.is_empty() { format!("{why}.") } else { format!("{name}: {why}.") };
             vec![el("p").class("quote").text(&says)]
         }

@@ -9,25 +9,25 @@ use crate::kit::el::{El, button};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::browser::routes;
-use crate::session::page::remark::Remark;
+use crate::session::page::remark::BrowserNotice;
 use crate::session::page::{Page, saving};
 use crate::shell::notices::notice;
 
 /// Builds the action button of a notice, if it has one.
-fn way_out(page: Page, remark: Remark) -> Option<El> {
+fn way_out(page: Page, remark: BrowserNotice) -> Option<El> {
     match remark {
-        Remark::SetAside { text, .. } => {
+        BrowserNotice::SetAside { text, .. } => {
             let save = move || dom::download("lightcone-session.txt", "text/plain", &text);
             Some(button("", save).text(say!("notices.download-it")))
         }
-        Remark::Elsewhere
-        | Remark::Found(_)
-        | Remark::Untranslated(_)
-        | Remark::Dropped(_)
-        | Remark::OldBrowser
-        | Remark::NoPng => None,
-        Remark::Left(link) => Some(button("", move || routes::begin(page, &link)).text(say!("link.begin"))),
-        Remark::Replaced(text) | Remark::Displaced(text) => {
+        BrowserNotice::Elsewhere
+        | BrowserNotice::Found(_)
+        | BrowserNotice::Untranslated(_)
+        | BrowserNotice::Dropped(_)
+        | BrowserNotice::OldBrowser
+        | BrowserNotice::NoPng => None,
+        BrowserNotice::Left(link) => Some(button("", move || routes::begin(page, &link)).text(say!("link.begin"))),
+        BrowserNotice::Replaced(text) | BrowserNotice::Displaced(text) => {
             Some(button("", move || saving::bring_back(page, &text)).text(say!("notices.bring-it-back")))
         }
     }
@@ -38,7 +38,7 @@ pub fn notices(page: Page) -> impl Fn() -> Vec<El> {
     let of_model =
         page.slow_part(|model| model.notices.iter().map(|notice| notice.text.clone()).collect::<Vec<_>>());
     move || {
-        let remark = |(place, remark): (usize, Remark)| {
+        let remark = |(place, remark): (usize, BrowserNotice)| {
             let dismiss = move || {
                 page.remarks.update(|all| {
                     if place < all.len() {
@@ -53,8 +53,8 @@ pub fn notices(page: Page) -> impl Fn() -> Vec<El> {
         };
         // An embedded page stores no session, and has no space for these notices.
         let remarks = if page.is_embedded { Vec::new() } else { page.remarks.get() };
-        let is_shown = |(_, remark): &(usize, Remark)| match remark {
-            Remark::Displaced(_) => page.screen() == Screen::Session(Form::Lab),
+        let is_shown = |(_, remark): &(usize, BrowserNotice)| match remark {
+            BrowserNotice::Displaced(_) => page.screen() == Screen::Session(Form::Lab),
             _ => !remark.is_of_link() || page.screen().is_session(),
         };
         let remarks = remarks.into_iter().enumerate().filter(is_shown).map(remark);

@@ -20,12 +20,12 @@ mod types;
 
 use wasm_bindgen::prelude::*;
 
-use self::run::{Driven, Run};
+use self::run::{ScriptedRun, Run};
 use crate::kit::split::{SplitPoint, provide_all_scenes, split};
 
 split! { session:
     fn open(scene_or_link: &JsValue, seed: Option<JsValue>, dials: Option<JsValue>) -> Result<Box<dyn Run>, JsError> {
-        Ok(Box::new(Driven::open(scene_or_link, seed, dials)?))
+        Ok(Box::new(ScriptedRun::open(scene_or_link, seed, dials)?))
     }
 }
 

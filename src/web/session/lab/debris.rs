@@ -5,13 +5,13 @@ mod card;
 mod harness;
 mod surface;
 
-use lightcone_app::lab::debris::{self, Caption, Inquiry, Onward, TICKS};
+use lightcone_app::lab::debris::{self, Caption, Inquiry, CaptionTarget, TICKS};
 use lightcone_app::lab::opening;
-use lightcone_app::next::Thing;
+use lightcone_app::next::PathItem;
 use web_sys::MouseEvent;
 
 pub use self::card::card;
-pub use self::harness::Testing;
+pub use self::harness::HarnessDialog;
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
@@ -21,7 +21,7 @@ use crate::session::page::Page;
 use crate::shell::{address, next};
 
 /// Builds the caption and the picture of the Lab's opening scene.
-pub fn stage(page: Page, testing: Testing) -> El {
+pub fn stage(page: Page, testing: HarnessDialog) -> El {
     keep_ticks(page);
     el("section").class("debris").children([caption(page, testing), surface::surface(page)])
 }
@@ -44,7 +44,7 @@ fn keep_ticks(page: Page) {
     });
 }
 
-fn caption(page: Page, testing: Testing) -> El {
+fn caption(page: Page, testing: HarnessDialog) -> El {
     let caption = page.part(|model| debris::caption(model).unwrap_or_default());
     let text =
         move |tag, of: fn(&Caption) -> &String| el(tag).text_by(move || caption.with(|it| unbroken(of(it))));
@@ -55,7 +55,7 @@ fn caption(page: Page, testing: Testing) -> El {
     let retries = move || vec![address::link(page.is_embedded, "#thruster").text(say!("debris.retries"))];
     // A learner who has finished that lesson gets the button to the next item of the learning path instead of
     // this link.
-    let is_new = !untrack(|| next::is_done(page.host, Thing::Lesson("thruster")));
+    let is_new = !untrack(|| next::is_done(page.host, PathItem::Lesson("thruster")));
     let task = el("p")
         .class("debris-task")
         .child(text("span", |it| &it.remark))
@@ -79,23 +79,23 @@ fn unbroken(text: &str) -> String {
         .collect()
 }
 
-fn way_on(page: Page, testing: Testing, onward: Memo<Option<Onward>>) -> El {
+fn way_on(page: Page, testing: HarnessDialog, onward: Memo<Option<CaptionTarget>>) -> El {
     let name = move || match onward.get() {
-        Some(Onward::NextFault) | None => say!("debris.next-fault"),
-        Some(Onward::Inquiry(Inquiry::FIRST)) => say!("debris.next-inquiry"),
-        Some(Onward::Inquiry(_)) => say!("debris.next"),
-        Some(Onward::Harness) => say!("harness.title"),
-        Some(Onward::OwnRun) => say!("debris.own-run"),
+        Some(CaptionTarget::NextFault) | None => say!("debris.next-fault"),
+        Some(CaptionTarget::Inquiry(Inquiry::FIRST)) => say!("debris.next-inquiry"),
+        Some(CaptionTarget::Inquiry(_)) => say!("debris.next"),
+        Some(CaptionTarget::Harness) => say!("harness.title"),
+        Some(CaptionTarget::OwnRun) => say!("debris.own-run"),
     };
     let go = move |click: MouseEvent| {
         // The second click of a double click would skip a picture of the inquiry.
         let Some(to) = onward.get_untracked().filter(|_| !double_tap::is_second(&click)) else { return };
         page.change(|model| debris::go_on(model, to));
         match to {
-            Onward::Harness => testing.open(page),
-            Onward::Inquiry(_) => {}
+            CaptionTarget::Harness => testing.open(page),
+            CaptionTarget::Inquiry(_) => {}
             // The change removes the button, so the focus moves to the picture.
-            Onward::NextFault | Onward::OwnRun => surface::focus(),
+            CaptionTarget::NextFault | CaptionTarget::OwnRun => surface::focus(),
         }
     };
     button("primary", || {}).on("click", go).text_by(move || name().to_owned())

@@ -14,7 +14,7 @@ use crate::kit::dom;
 use crate::kit::prelude::*;
 use crate::kit::reading::{self, Failure};
 use crate::kit::words::say;
-use crate::session::page::logs::Reading;
+use crate::session::page::logs::ImportStatus;
 use crate::session::page::{Page, Tab};
 
 /// Parses and shows the log files of one run.
@@ -40,7 +40,7 @@ pub fn open_text(page: Page, text: &str, options: Options) {
 async fn read(page: Page, request: u32, name: String, asked: Ask, files: Array) {
     match reading::read_all(&asked, files).await {
         Ok(Answer::Log(Ok(read))) if page.logs.awaits(request) => {
-            page.logs.reading.set(Reading::Nothing);
+            page.logs.reading.set(ImportStatus::Nothing);
             page.logs.files.set_value(Vec::new());
             page.logs.pasted.set_value(String::new());
             show(page, LogFile { title: name, format: read.format, executions: read.executions }, Vec::new());
@@ -70,7 +70,7 @@ pub fn show(page: Page, file: LogFile, view: Vec<Msg>) {
 
 fn refuse(page: Page, request: u32, name: &str, why: String) {
     if page.logs.awaits(request) {
-        page.logs.reading.set(Reading::Refused(name.to_owned(), why));
+        page.logs.reading.set(ImportStatus::Refused(name.to_owned(), why));
         page.open(Dialog::Log);
     }
 }

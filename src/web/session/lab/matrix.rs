@@ -42,16 +42,16 @@ use crate::kit::words::say;
 use crate::kit::{dom, texts};
 use crate::session::browser::routes;
 use crate::session::page::Page;
-use crate::session::page::remark::Remark;
+use crate::session::page::remark::BrowserNotice;
 use count::Counting;
-use pool::{PoolWorker, Said};
+use pool::{PoolWorker, WorkerEvent};
 
 /// The selectable numbers of runs per matrix cell.
 const CHOICES: [u64; 3] = [100, RUNS, 10_000];
 
 /// A handle to the fault matrix dialog. Copies of this handle share state.
 #[derive(Clone, Copy)]
-pub struct Sheet {
+pub struct MatrixDialog {
     page: Page,
     counting: Counting,
     rows: StoredValue<Vec<Row>, LocalStorage>,
@@ -65,7 +65,7 @@ pub struct Sheet {
     finding: RwSignal<String>,
 }
 
-impl Sheet {
+impl MatrixDialog {
     /// Creates the dialog's state, with no results yet. The state lives as long as the current reactive
     /// owner.
     pub fn new(page: Page) -> Self {
@@ -333,21 +333,21 @@ impl Sheet {
         });
         let Some(task) = task.map(Rc::new) else { return };
         self.finding.set(say!("matrix.making-a-failing-run").to_owned());
-        let hear = move |said: Said| match said {
-            Said::Ready => self.finder.with_value(|finder| {
+        let hear = move |said: WorkerEvent| match said {
+            WorkerEvent::Ready => self.finder.with_value(|finder| {
                 if let Some(finder) = finder {
                     finder.find(&task);
                 }
             }),
-            Said::Found(Some(found)) => {
+            WorkerEvent::Found(Some(found)) => {
                 self.close();
                 routes::follow(self.page, &found.link);
-                self.page.remarks.update(|remarks| remarks.push(Remark::Found(found.says())));
+                self.page.remarks.update(|remarks| remarks.push(BrowserNotice::Found(found.says())));
             }
-            Said::Found(None) => self.end(say!("matrix.all-runs-with-these")),
-            Said::Refused(why) => self.end(&why),
-            Said::Gone | Said::Counted(_) => self.end(say!("matrix.the-worker-that-looked")),
-            Said::Absent => self.end(say!("matrix.the-worker-that-looks")),
+            WorkerEvent::Found(None) => self.end(say!("matrix.all-runs-with-these")),
+            WorkerEvent::Refused(why) => self.end(&why),
+            WorkerEvent::Gone | WorkerEvent::Counted(_) => self.end(say!("matrix.the-worker-that-looked")),
+            WorkerEvent::Absent => self.end(say!("matrix.the-worker-that-looks")),
         };
         match PoolWorker::start(hear) {
             Some(worker) => self.finder.set_value(Some(worker)),

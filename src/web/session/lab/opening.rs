@@ -13,7 +13,7 @@ use crate::kit::words::say;
 use crate::kit::{interpreter, storage};
 use crate::session::browser::routes;
 use crate::session::lesson::guided;
-use crate::session::page::remark::Remark;
+use crate::session::page::remark::BrowserNotice;
 use crate::session::page::{Page, saving};
 use crate::shell::{address, form};
 
@@ -32,7 +32,7 @@ pub fn open(page: Page, is_lecture: bool) {
         saving::keep(page, false);
         page.opened_from.set(String::new());
     }
-    page.remarks.update(|all| all.retain(|it| !matches!(it, Remark::Left(_) | Remark::Found(_))));
+    page.remarks.update(|all| all.retain(|it| !matches!(it, BrowserNotice::Left(_) | BrowserNotice::Found(_))));
     page.step_wanted.set(None);
     page.change(opening::open);
     guided::show(page, false);

@@ -1,7 +1,7 @@
 //! Links from the course map, the recaps and a lesson's summary to Practice, the puzzles and the notes.
 
 use lightcone_app::Model;
-use lightcone_app::next::Thing;
+use lightcone_app::next::PathItem;
 use lightcone_app::practice::ways::{self, PUZZLES};
 use lightcone_app::puzzle::Address;
 use lightcone_app::route::Route;
@@ -35,7 +35,7 @@ fn row(says: &str, links: Vec<El>) -> Option<El> {
 fn after(page: Page, lessons: &[&str]) -> [Vec<El>; 2] {
     let lessons = if page.is_embedded || page.read(Model::course).is_listed { &[] } else { lessons };
     let kinds = ways::kinds().filter(|(_, drill)| drill.follows(lessons));
-    let is_open = |id| !untrack(|| next::is_done(page.host, Thing::Puzzle(id)));
+    let is_open = |id| !untrack(|| next::is_done(page.host, PathItem::Puzzle(id)));
     let puzzles = PUZZLES.iter().filter(|drill| drill.follows(lessons) && is_open(drill.id)).map(|drill| {
         let route = Route::Step(Address { puzzle: drill.id.to_owned(), game: String::new() });
         el("a").attr("href", &route.to_fragment()).text(drill.says())

@@ -6,7 +6,7 @@ use crate::kit::prelude::*;
 
 /// The status of a log import.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum Reading {
+pub enum ImportStatus {
     /// No log is being read.
     #[default]
     Nothing,
@@ -20,7 +20,7 @@ pub enum Reading {
 #[derive(Clone, Copy)]
 pub struct Logs {
     /// The status of the current import.
-    pub reading: RwSignal<Reading>,
+    pub reading: RwSignal<ImportStatus>,
     /// The log files that were last dropped on the page or selected.
     pub files: StoredValue<Vec<File>, LocalStorage>,
     /// The pasted log text, which is kept after its dialog closes.
@@ -33,7 +33,7 @@ impl Logs {
     /// Creates the state with no import in progress.
     pub fn new() -> Self {
         Self {
-            reading: RwSignal::new(Reading::Nothing),
+            reading: RwSignal::new(ImportStatus::Nothing),
             files: StoredValue::new_local(Vec::new()),
             pasted: StoredValue::new(String::new()),
             request: StoredValue::new(0),
@@ -43,13 +43,13 @@ impl Logs {
     /// Cancels the import in progress.
     pub fn stop(self) {
         self.request.update_value(|request| *request = request.wrapping_add(1));
-        self.reading.set(Reading::Nothing);
+        self.reading.set(ImportStatus::Nothing);
     }
 
     /// Cancels any import in progress, starts a request for the file `name`, and returns its sequence number.
     pub(crate) fn begin(self, name: &str) -> u32 {
         self.stop();
-        self.reading.set(Reading::Under(name.to_owned()));
+        self.reading.set(ImportStatus::Under(name.to_owned()));
         self.request.get_value()
     }
 

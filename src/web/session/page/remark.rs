@@ -4,7 +4,7 @@ use crate::kit::words::say;
 
 /// A notice about the browser, its storage or the open link, as opposed to one from the model.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Remark {
+pub enum BrowserNotice {
     /// The stored session could not be parsed, and has been kept as a backup.
     SetAside {
         /// A sentence that explains why the stored session could not be parsed.
@@ -32,7 +32,7 @@ pub enum Remark {
     NoPng,
 }
 
-impl Remark {
+impl BrowserNotice {
     /// Returns whether this notice concerns the currently open link.
     pub const fn is_of_link(&self) -> bool {
         matches!(self, Self::Replaced(_) | Self::Displaced(_) | Self::Left(_) | Self::Found(_))

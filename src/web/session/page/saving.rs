@@ -12,7 +12,7 @@ use crate::kit::prelude::*;
 use crate::kit::storage::{self, Record};
 use crate::kit::{dom, panic};
 use crate::session::page::Page;
-use crate::session::page::remark::Remark;
+use crate::session::page::remark::BrowserNotice;
 use crate::shell::address;
 
 /// The delay between a change and saving the session, so that a burst of changes is saved only once.
@@ -91,7 +91,7 @@ pub fn of_record(
     record: Option<&Record>,
     bug: Option<storage::BugNote>,
     is_first_release: bool,
-) -> (Option<Model>, Option<Remark>) {
+) -> (Option<Model>, Option<BrowserNotice>) {
     let Some(record) = record else { return (None, None) };
     let restore = if is_first_release { app::restore_first_release } else { app::restore };
     match restore(&record.text) {
@@ -104,7 +104,7 @@ pub fn of_record(
         }
         Err(bad) => {
             storage::set_aside(&record.text);
-            (None, Some(Remark::SetAside { why: bad.to_string(), text: record.text.clone() }))
+            (None, Some(BrowserNotice::SetAside { why: bad.to_string(), text: record.text.clone() }))
         }
     }
 }

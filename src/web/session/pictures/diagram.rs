@@ -60,7 +60,7 @@ pub(crate) struct Diagram {
     /// A callback that measures the diagram's size immediately.
     measure: StoredValue<Rc<dyn Fn()>, LocalStorage>,
     /// The range of the run that is visible.
-    stretch: RwSignal<Stretch>,
+    stretch: RwSignal<VisibleRange>,
     /// How far the lanes are scrolled, in pixels.
     scroll: RwSignal<f64>,
     /// Whether the visible range scrolls to follow the current time.
@@ -76,16 +76,16 @@ pub(crate) struct Diagram {
     selected: Memo<Selection>,
     /// A counter of repaints, which overlays track in order to update with the picture.
     pub(crate) painted: RwSignal<u32>,
-    kept: StoredValue<Kept, LocalStorage>,
+    kept: StoredValue<PaintCache, LocalStorage>,
     /// The pictures of the runs that this one is compared with.
-    beside: StoredValue<beside::AllBeside, LocalStorage>,
+    beside: StoredValue<beside::ComparedPictures, LocalStorage>,
     /// A counter that is incremented to force a repaint when the model has not changed.
     nudges: RwSignal<u32>,
 }
 
 /// The range of a run that the diagram shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-enum Stretch {
+enum VisibleRange {
     /// The whole run while it fits legibly, and after that only its most recent part.
     #[default]
     Latest,
@@ -99,7 +99,7 @@ enum Stretch {
 
 /// State that is cached between repaints of the diagram.
 #[derive(Default)]
-struct Kept {
+struct PaintCache {
     /// The picture during a comparison with other runs. Otherwise it is part of `stage`.
     picture: Option<Picture>,
     stage: Option<Stage>,
@@ -148,7 +148,7 @@ impl Diagram {
             stage: StoredValue::new_local(stage.clone()),
             size,
             measure: StoredValue::new_local(measure),
-            stretch: RwSignal::new(Stretch::default()),
+            stretch: RwSignal::new(VisibleRange::default()),
             scroll: RwSignal::new(0.0),
             is_following: RwSignal::new(true),
             stop: RwSignal::new(None),
@@ -157,8 +157,8 @@ impl Diagram {
             pointed: StoredValue::new(None),
             selected: page.part(|model| model.view.selection),
             painted: RwSignal::new(0),
-            kept: StoredValue::new_local(Kept::default()),
-            beside: StoredValue::new_local(beside::AllBeside::default()),
+            kept: StoredValue::new_local(PaintCache::default()),
+            beside: StoredValue::new_local(beside::ComparedPictures::default()),
             nudges: RwSignal::new(0),
         };
         diagram.begin_anew();
@@ -194,7 +194,7 @@ impl Diagram {
             let now = what.get();
             if before != now {
                 before = now;
-                self.stretch.set(Stretch::default());
+                self.stretch.set(VisibleRange::default());
                 self.scroll.set(0.0);
                 self.stop.set(None);
                 self.is_following.set(true);
@@ -209,7 +209,7 @@ impl Diagram {
         follow(move || {
             position.get();
             if untrack(|| !self.is_guided && !self.page.has_tools.get() && !self.is_following.get()) {
-                self.stretch.set(Stretch::default());
+                self.stretch.set(VisibleRange::default());
                 self.is_following.set(true);
             }
         });
@@ -278,7 +278,7 @@ impl Diagram {
     fn paint(
         self,
         (width, height): (f64, f64),
-        (stretch, scroll, is_following): (Stretch, f64, bool),
+        (stretch, scroll, is_following): (VisibleRange, f64, bool),
         focus: Option<EventId>,
         speaks: bool,
         changes: u32,
@@ -301,7 +301,7 @@ impl Diagram {
                     kept.follow_scale(model);
                 }
                 view.window = match stretch {
-                    Stretch::Latest if self.is_guided || view.window.is_some() => view.window,
+                    VisibleRange::Latest if self.is_guided || view.window.is_some() => view.window,
                     _ => kept.window(model, &view, stretch, is_following && !self.is_guided),
                 };
                 if !model.others().is_empty() && self.paint_worlds(kept, model, &view, changes) {

@@ -11,14 +11,14 @@ use crate::kit::painter::{self, Painter};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
-use crate::session::page::remark::Remark;
+use crate::session::page::remark::BrowserNotice;
 
 /// Returns the items of the export menu.
 pub fn items(page: Page) -> Vec<Item> {
     vec![
         Item::new(say!("export.diagram-as-svg"), move || picture(page)),
         Item::new(say!("export.diagram-as-png"), move || {
-            let failed = move || _ = page.remarks.try_update(|remarks| remarks.push(Remark::NoPng));
+            let failed = move || _ = page.remarks.try_update(|remarks| remarks.push(BrowserNotice::NoPng));
             painter::download_png(named(page, "png"), Painter::poster(&drawing(page), false), failed);
         }),
         Item::Line,

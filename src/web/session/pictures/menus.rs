@@ -39,7 +39,7 @@ pub enum Target {
 
 /// A value that a dialog must ask for before an act can be applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ask {
+pub enum Prompt {
     /// The duration by which to delay a message.
     Delay(MessageRef),
     /// The offset of a node's wall clock from true time.
@@ -52,7 +52,7 @@ pub struct Menus {
     page: Page,
     menu: StoredValue<El, LocalStorage>,
     target: RwSignal<Option<(Target, f64, f64)>>,
-    asked: RwSignal<Option<Ask>>,
+    asked: RwSignal<Option<Prompt>>,
     /// The nodes selected so far for one side of a partition, or `None` if no such selection is in progress.
     pub group: RwSignal<Option<BTreeSet<NodeId>>>,
 }
@@ -102,7 +102,7 @@ impl Menus {
     }
 
     /// Opens the dialog that asks for an act's value.
-    pub fn ask(self, ask: Ask) {
+    pub fn ask(self, ask: Prompt) {
         self.asked.set(Some(ask));
     }
 

@@ -8,7 +8,7 @@ pub mod sheets;
 
 use lightcone_app::paper::Print;
 use lightcone_app::practice::room::RoomExam;
-use lightcone_app::route::{Route, Teaching};
+use lightcone_app::route::{Route, TeachRoute};
 use web_sys::File;
 
 use super::{file_input, paper};
@@ -35,13 +35,13 @@ thread_local! {
     static REFUSAL: ArcRwSignal<String> = ArcRwSignal::new(String::new());
 }
 
-fn link(to: Teaching) -> El {
+fn link(to: TeachRoute) -> El {
     el("a").attr("href", &Route::Teach(to).to_fragment())
 }
 
 /// Builds the link from the teacher page to the exams.
 pub fn invitation() -> El {
-    link(Teaching::Exams)
+    link(TeachRoute::Exams)
         .class("to-exam")
         .children([el("b").text(say!("room.title")), el("span").text(say!("room.pitch"))])
 }
@@ -62,13 +62,13 @@ fn open(exam: &RoomExam) -> Option<u32> {
     let is_free = |number: &u32| storage::setting(&format!("{ROOM_EXAM}{number}")).is_none();
     let number = known.or_else(|| (1..u32::MAX).find(is_free))?;
     storage::set_setting(&format!("{ROOM_EXAM}{number}"), &exam.write());
-    address::go(&Route::Teach(Teaching::Exam(number, Print::Worksheet)).to_fragment());
+    address::go(&Route::Teach(TeachRoute::Exam(number, Print::Worksheet)).to_fragment());
     Some(number)
 }
 
 fn refuse(why: String) {
     REFUSAL.with(|refusal| refusal.set(why));
-    address::go(&Route::Teach(Teaching::Exams).to_fragment());
+    address::go(&Route::Teach(TeachRoute::Exams).to_fragment());
 }
 
 /// Opens those `files` that are exams, and returns the rest.
@@ -152,7 +152,7 @@ fn row(number: u32, exam: &RoomExam, removed: RwSignal<()>) -> El {
         .child(el("b").text(&format!("{number}. {}", exam.title)))
         .child(el("small").text(&summary(exam)))
         .children(
-            [Print::Worksheet, Print::Key].map(|print| link(Teaching::Exam(number, print)).text(name(print))),
+            [Print::Worksheet, Print::Key].map(|print| link(TeachRoute::Exam(number, print)).text(name(print))),
         )
         .children([save(number, exam), button("link", remove).text(say!("own.remove"))])
 }

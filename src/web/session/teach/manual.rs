@@ -1,7 +1,7 @@
 //! The manual inside the page: the list of guides on *Teach*, and the view of one guide. The build generates
 //! their files, including heading ids and links.
 
-use lightcone_app::route::{Route, Teaching};
+use lightcone_app::route::{Route, TeachRoute};
 use lightcone_course::lesson::sanitize;
 use pulldown_cmark::{Event, HeadingLevel, Options, Tag, TagEnd};
 use wasm_bindgen_futures::spawn_local;
@@ -28,7 +28,7 @@ pub fn list() -> El {
 /// Builds the page for the guide `name`, scrolled to `section` unless that is empty.
 pub fn guide(name: String, section: String, title: El) -> El {
     let (text, contents) = (el("div").class("prose").text(say!("guide.loading")), el("ul"));
-    let back = el("a").attr("href", &Route::Teach(Teaching::Plan).to_fragment()).text(say!("front.teach"));
+    let back = el("a").attr("href", &Route::Teach(TeachRoute::Plan).to_fragment()).text(say!("front.teach"));
     let nav = el("nav").attr("aria-label", say!("guide.contents")).child(back).child(contents.clone());
     let figure = el("div");
     let article = el("article").child(title.clone()).child(figure.clone()).child(text.clone());

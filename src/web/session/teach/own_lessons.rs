@@ -2,7 +2,7 @@
 //! course up to date.
 
 use lightcone_app::hand_in::courses::Scope;
-use lightcone_app::route::{Route, Teaching};
+use lightcone_app::route::{Route, TeachRoute};
 use lightcone_app::{Model, lesson_file};
 use lightcone_course::lesson::syllabus::{self, Course, List};
 use lightcone_course::lesson::{Problem, Report};
@@ -17,7 +17,7 @@ use crate::kit::words::say;
 use crate::session::browser::drops;
 use crate::session::lesson::guided;
 use crate::session::page::Page;
-use crate::session::page::remark::Remark;
+use crate::session::page::remark::BrowserNotice;
 use crate::shell::library::dropped::{self, Linted};
 use crate::shell::library::{self, made};
 use crate::shell::{address, navigation};
@@ -37,19 +37,19 @@ pub async fn take(page: Page, files: Vec<File>) {
         // Update the course first, or the page would be shown without the new lessons.
         let course = library::course().await;
         page.change(|model| model.set_course(course));
-        navigation::open(page.host, Route::Teach(Teaching::Plan));
+        navigation::open(page.host, Route::Teach(TeachRoute::Plan));
     } else {
         update_course(page);
     }
     if all.iter().any(|(_, id)| *id == Some(page.read(Model::lesson_id))) {
         guided::reload(page);
     }
-    page.remarks.update(|remarks| remarks.retain(|remark| !matches!(remark, Remark::Dropped(_))));
+    page.remarks.update(|remarks| remarks.retain(|remark| !matches!(remark, BrowserNotice::Dropped(_))));
     if is_for_maker {
         if let [(report, Some(_))] = &all[..]
             && report.problems.is_empty()
         {
-            page.remarks.update(|remarks| remarks.push(Remark::Dropped(format!("{}.", report.summary()))));
+            page.remarks.update(|remarks| remarks.push(BrowserNotice::Dropped(format!("{}.", report.summary()))));
         }
         all.retain(|(report, _)| !report.problems.is_empty());
     } else if let [(report, Some(id))] = &all[..] {
@@ -57,7 +57,7 @@ pub async fn take(page: Page, files: Vec<File>) {
         if report.problems.is_empty() {
             let kept = if untrack(storage::is_full) { "" } else { say!("own.kept") };
             let says = format!("{}. {kept}", report.summary());
-            page.remarks.update(|remarks| remarks.push(Remark::Dropped(says)));
+            page.remarks.update(|remarks| remarks.push(BrowserNotice::Dropped(says)));
             all.clear();
         }
     }
@@ -104,7 +104,7 @@ pub fn open(page: Page, id: &str) {
 /// Removes a dropped lesson. Its progress is kept, in case the file is dropped again.
 pub fn remove(page: Page, id: &'static str) {
     dropped::forget(id);
-    page.remarks.update(|remarks| remarks.retain(|remark| !matches!(remark, Remark::Dropped(_))));
+    page.remarks.update(|remarks| remarks.retain(|remark| !matches!(remark, BrowserNotice::Dropped(_))));
     let is_left = syllabus::find(id).is_some() || library::known(id).is_some();
     if !is_left {
         made::remove(id);
@@ -131,7 +131,7 @@ pub async fn graded() -> (Course, Scope) {
 }
 
 fn is_on_teach() -> bool {
-    address::parse(&address::fragment()) == Route::Teach(Teaching::Plan)
+    address::parse(&address::fragment()) == Route::Teach(TeachRoute::Plan)
 }
 
 /// Loads the current course into the model, and shows a notice for each line of the course list that was

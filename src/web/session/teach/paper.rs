@@ -5,7 +5,7 @@ use std::cell::Cell;
 use std::time::Duration;
 
 use lightcone_app::paper::{self, Print, PrintedChoice, PrintedLine, PrintedStep, Task, variants};
-use lightcone_app::route::{Route, Teaching};
+use lightcone_app::route::{Route, TeachRoute};
 use lightcone_app::titles;
 use lightcone_course::explore::Matrix;
 use lightcone_course::lesson::sanitize::with_units_joined;
@@ -55,14 +55,14 @@ pub fn paper(course: Course, id: String, print: Print, title: El) -> El {
     let count = move || if has_variants.get() { wanted.get() } else { 1 };
     let tab = |other: Print| {
         let link = el("a")
-            .attr("href", &Route::Teach(Teaching::Paper(id.clone(), other)).to_fragment())
+            .attr("href", &Route::Teach(TeachRoute::Paper(id.clone(), other)).to_fragment())
             .text(name(other));
         if other == print { link.attr("aria-current", "page") } else { link }
     };
     let start = button("primary", || drop(window().print())).text(say!("paper.print"));
     let bar = el("div")
         .class("paper-bar")
-        .child(el("a").attr("href", &Route::Teach(Teaching::Plan).to_fragment()).text(say!("front.teach")))
+        .child(el("a").attr("href", &Route::Teach(TeachRoute::Plan).to_fragment()).text(say!("front.teach")))
         .children(prints(course, &id).iter().copied().map(tab))
         .shows_if(move || has_variants.get(), move || vec![chooser(wanted)])
         .child(start.has_by("disabled", move || (whole.get().trailing_ones() as usize) < count()));

@@ -8,7 +8,7 @@ use wasm_bindgen_futures::{JsFuture, future_to_promise, spawn_local};
 
 use super::Host;
 use crate::kit::prelude::*;
-use crate::kit::split::{Later, SplitPoint};
+use crate::kit::split::{BoxedFuture, SplitPoint};
 use crate::kit::{loader, panic};
 use crate::shell::address;
 
@@ -19,7 +19,7 @@ pub(super) struct Waiting {
     /// Whether the latest wait is still pending.
     is_waiting: bool,
     /// The future that starts the session. It is taken when the session is first needed.
-    start: Option<Later<()>>,
+    start: Option<BoxedFuture<()>>,
     /// A promise that resolves once the session has started.
     started: Option<Promise>,
 }
@@ -44,7 +44,7 @@ pub fn split_point(screen: &Screen) -> SplitPoint {
 impl Host {
     /// Sets the future that starts the session. It is first polled when the session is needed and its code
     /// has loaded.
-    pub fn start_session_by(self, start: Later<()>) {
+    pub fn start_session_by(self, start: BoxedFuture<()>) {
         self.waiting.update_value(|waiting| waiting.start = Some(start));
     }
 

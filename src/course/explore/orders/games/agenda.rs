@@ -3,7 +3,7 @@
 use lightcone_engine::base::Duration;
 
 use super::{Timer, digest};
-use crate::board::Verb;
+use crate::board::MoveKind;
 
 /// The pending messages and timers, ordered by due time and then by insertion.
 #[derive(Clone, Default)]
@@ -43,18 +43,18 @@ impl Agenda {
     }
 
     /// Applies a move to the `nth` (zero-based) queued occurrence of `item`.
-    pub(super) fn play(&mut self, verb: Verb, (item, nth): (Item, usize), is_fifo: bool) {
+    pub(super) fn play(&mut self, verb: MoveKind, (item, nth): (Item, usize), is_fifo: bool) {
         let mut equal = self.entries.iter().enumerate().filter(|(_, it)| it.item == item);
         let (place, &entry) = equal.nth(nth).expect("whatever waits has an entry");
         match verb {
-            Verb::Copy if is_fifo => self.entries.insert(place, entry),
-            Verb::Copy => {
+            MoveKind::Copy if is_fifo => self.entries.insert(place, entry),
+            MoveKind::Copy => {
                 // The engine re-enqueues both the original and the duplicate.
                 self.entries.remove(place);
                 let behind = self.entries.partition_point(|it| it.due <= entry.due);
                 self.entries.splice(behind..behind, [entry; 2]);
             }
-            Verb::Lose => drop(self.entries.remove(place)),
+            MoveKind::Lose => drop(self.entries.remove(place)),
             _ => self.now = self.now.max(self.entries.remove(place).due),
         }
     }

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use lightcone_engine::base::Duration;
 
 use super::{Choice, Games, Position, Timing};
-use crate::board::{Budget, Close};
+use crate::board::{Budget, FailureEnding};
 use crate::explore::search::Digests;
 use crate::scenes::sandbox::isolated::Check;
 
@@ -40,7 +40,7 @@ pub(crate) enum Ending {
     /// No check fails.
     Good,
     /// A check fails after the moves in `rest`.
-    Fails { rest: Vec<Choice>, close: Close },
+    Fails { rest: Vec<Choice>, close: FailureEnding },
     /// The run neither ends nor cycles within this number of moves, and `at_end` fails somewhere in their
     /// second half.
     Unsettled(usize),
@@ -194,7 +194,7 @@ impl Games {
     /// Returns the failure of a run that ends in a late arithmetic overflow, or `None` if the overflow
     /// deserves only a warning.
     fn failure_by_overflow(&self, run: &mut Run) -> Option<Ending> {
-        let halt = Ending::Fails { rest: run.choices.clone(), close: Close::Halt };
+        let halt = Ending::Fails { rest: run.choices.clone(), close: FailureEnding::Halt };
         let (last, moves) = (run.positions.pop()?, run.choices.len());
         let first = run.positions.first()?;
         if first.moves == 0 && last.times().now <= self.source.ends.0 {
@@ -218,7 +218,7 @@ impl Games {
         let fails_from = Some(held.map_or(0, |last| last + 1)).filter(|first| *first <= tail)?;
         let limit = run.positions[0].times().now.saturating_add(self.source.ends.0);
         let moves = run.positions.iter().position(|it| it.times().now >= limit)?.max(fails_from);
-        Some(Ending::Fails { rest: run.choices[..moves].to_vec(), close: Close::TimeUp })
+        Some(Ending::Fails { rest: run.choices[..moves].to_vec(), close: FailureEnding::TimeUp })
     }
 
     /// Finds the first fair cycle through a state that fails `at_end` and still occurs after move `tail`.
@@ -233,7 +233,7 @@ impl Games {
             let earlier = visits.entry(digest).or_default();
             let from = earlier[..earlier.partition_point(|from| run.is_fair(*from, to))].last().copied();
             earlier.push(to);
-            Some(Ending::Fails { rest: run.choices[..to].to_vec(), close: Close::Lap(to - from?) })
+            Some(Ending::Fails { rest: run.choices[..to].to_vec(), close: FailureEnding::Lap(to - from?) })
         })
     }
 }

@@ -7,7 +7,7 @@
 use std::collections::BTreeSet;
 
 use super::{Choice, Ending, Games, Item, Position, Timing, digest, link};
-use crate::board::Verb;
+use crate::board::MoveKind;
 use crate::explore::search::Digests;
 
 /// The maximum number of distinct combined node states that a series of timeouts passes through.
@@ -36,7 +36,7 @@ enum Arriving {
 
 /// The state of a search for failures that need a long series of timeouts.
 #[derive(Default)]
-pub(crate) struct Series {
+pub(crate) struct TimeoutSeries {
     tried: Digests,
     moves: usize,
     followed: usize,
@@ -47,12 +47,12 @@ pub(crate) struct Series {
 
 /// A sequence of moves and the resulting position.
 #[derive(Clone)]
-struct Way {
+struct MovePath {
     choices: Vec<Choice>,
     end: Position,
 }
 
-impl Way {
+impl MovePath {
     fn at(position: &Position) -> Self {
         Self { choices: Vec::new(), end: position.clone() }
     }
@@ -70,7 +70,7 @@ impl Way {
     }
 }
 
-impl Series {
+impl TimeoutSeries {
     /// Returns the total number of moves simulated so far.
     pub(crate) fn work(&self) -> usize {
         self.moves + self.followed
@@ -111,7 +111,7 @@ impl Series {
         node: Option<usize>,
         arriving: Arriving,
     ) -> Option<Vec<Choice>> {
-        let (mut way, mut states, mut timings) = (Way::at(from), BTreeSet::new(), BTreeSet::new());
+        let (mut way, mut states, mut timings) = (MovePath::at(from), BTreeSet::new(), BTreeSet::new());
         let is_ringing = |item: Item| matches!(item, Item::Timer(own, _) if node.is_none_or(|it| it == own));
         while way.choices.len() < MAX_LENGTH && games.waiting(&way.end) < MAX_WAITING {
             let (here, agenda) = (&way.end, way.end.times());
@@ -138,10 +138,10 @@ impl Series {
         }
         let longest = self.failure_after(games, from, &way)?;
         // The counterexample should have no more timeouts than the failure needs.
-        let mut shorter = Way::at(from);
+        let mut shorter = MovePath::at(from);
         let shortest = way.choices.iter().find_map(|choice| {
             shorter.play(games, *choice);
-            (choice.0 == Verb::Ring).then(|| self.failure_after(games, from, &shorter)).flatten()
+            (choice.0 == MoveKind::Ring).then(|| self.failure_after(games, from, &shorter)).flatten()
         });
         shortest.or(Some(longest))
     }
@@ -149,9 +149,9 @@ impl Series {
     /// Continues the run after a series of timeouts, and returns the moves that lead to a failure, if any.
     /// First tries delivering all messages when due, and then delivering the series' own messages first,
     /// newest to oldest.
-    fn failure_after(&mut self, games: &Games, from: &Position, series: &Way) -> Option<Vec<Choice>> {
+    fn failure_after(&mut self, games: &Games, from: &Position, series: &MovePath) -> Option<Vec<Choice>> {
         let (before, mut way) = (games.moves_followed(), series.clone());
-        let fails = |way: &Way| matches!(games.ending(&way.end), Ending::Fails { .. });
+        let fails = |way: &MovePath| matches!(games.ending(&way.end), Ending::Fails { .. });
         let mut has_failed = fails(&way);
         if !has_failed {
             while way.choices.len() < 2 * MAX_LENGTH && !games.is_broken(&way.end) {
@@ -178,7 +178,7 @@ impl Games {
         let Item::Message(message) = item else { return None };
         let tables = self.orders.tables.borrow();
         let own = link(message, &tables);
-        if arriving == Arriving::Except(own.1.index()) || !position.left.allows(Verb::Deliver) {
+        if arriving == Arriving::Except(own.1.index()) || !position.left.allows(MoveKind::Deliver) {
             return None;
         }
         let is_behind =

@@ -1,7 +1,7 @@
 //! Removes unnecessary moves from a failing run that was not found by breadth-first search.
 
 use super::{Choice, Games, Item, Position, Timing, link};
-use crate::board::Verb;
+use crate::board::MoveKind;
 
 /// The maximum total number of moves replayed while shortening a failing run.
 const MAX_MOVES: usize = 50_000;
@@ -9,7 +9,7 @@ const MAX_MOVES: usize = 50_000;
 /// A description of a move that stays valid when earlier moves are removed.
 #[derive(Clone, Copy)]
 struct Step {
-    verb: Verb,
+    verb: MoveKind,
     node: usize,
     /// The message or timer that the move acts on, or `None` for a restart.
     item: Option<Item>,
@@ -37,7 +37,7 @@ impl Games {
         };
         // A series of timeouts repeats the same kind of move at one node, so first try keeping only the first
         // and last few of those.
-        for kind in (0..self.nodes()).flat_map(|node| [(Verb::Deliver, node), (Verb::Ring, node)]) {
+        for kind in (0..self.nodes()).flat_map(|node| [(MoveKind::Deliver, node), (MoveKind::Ring, node)]) {
             for kept in 0..3 {
                 let is_such = |step: Step| (step.verb, step.node) == kind;
                 let all = Vec::from_iter((0..best.len()).filter(|nth| is_such(best[*nth].0)));
@@ -54,9 +54,9 @@ impl Games {
 
     fn step(&self, position: &Position, (verb, place): Choice) -> Step {
         let (node, item) = match verb {
-            Verb::Ring => (position.timers[place].node, Some(Item::of(position.timers[place]))),
-            Verb::Restart | Verb::Script => (place, None),
-            Verb::Deliver | Verb::Lose | Verb::Copy => {
+            MoveKind::Ring => (position.timers[place].node, Some(Item::of(position.timers[place]))),
+            MoveKind::Restart | MoveKind::Script => (place, None),
+            MoveKind::Deliver | MoveKind::Lose | MoveKind::Copy => {
                 let message = position.places[place];
                 (link(message, &self.orders.tables.borrow()).1.index(), Some(Item::Message(message)))
             }

@@ -9,7 +9,7 @@ use lightcone_words::say;
 use super::super::jobs::finish;
 use crate::scenes::RunSpec;
 use crate::scenes::sandbox::workload::calls::{self, Call};
-use crate::scenes::sandbox::workload::timetable::Timetable;
+use crate::scenes::sandbox::workload::timetable::WorkloadPlan;
 use crate::scenes::sandbox::workload::{Rule, Workload};
 
 /// A program's cost in messages, bytes and latency. Lower is better for every metric.
@@ -30,7 +30,7 @@ pub struct Score {
 impl Score {
     pub(super) fn of(runs: &[RunSpec]) -> Self {
         let (mut messages, mut bytes, mut times, mut is_per_change) = (0, 0, Vec::new(), false);
-        for (run, timetable) in runs.iter().filter_map(|run| Some((run, Timetable::of(run)?))) {
+        for (run, timetable) in runs.iter().filter_map(|run| Some((run, WorkloadPlan::of(run)?))) {
             let (ended, workload) = (finish(run), timetable.workload);
             let (trace, calls) = (ended.trace(), calls::of(ended.trace(), workload));
             is_per_change = workload.is_gossip();

@@ -6,11 +6,11 @@
 //! node.
 
 use lightcone_engine::base::{Duration, NodeId, TrueTime};
-use lightcone_engine::sim::{Disruption, Planned};
+use lightcone_engine::sim::{PlannedFaultKind, PlannedFault};
 
 use super::stress::Links::{self, Blackout, Without};
 use super::stress::{DOWN, after};
-use crate::scenes::sandbox::workload::timetable::{LITERALS, MOST_LAG, Pin, Timetable};
+use crate::scenes::sandbox::workload::timetable::{LITERALS, MOST_LAG, PinnedCall, WorkloadPlan};
 
 /// A scripted pattern of calls and faults that fills a stress run's fault period.
 #[derive(Clone, Copy, Debug)]
@@ -59,13 +59,13 @@ const STRIDE: u64 = 12;
 
 /// The client calls and planned faults of a scripted stress run.
 pub(super) struct Scripted<'a> {
-    timetable: &'a Timetable,
-    pub(super) pins: Vec<Pin>,
-    pub(super) plans: Vec<Planned>,
+    timetable: &'a WorkloadPlan,
+    pub(super) pins: Vec<PinnedCall>,
+    pub(super) plans: Vec<PlannedFault>,
 }
 
 impl<'a> Scripted<'a> {
-    pub(super) fn new(script: Script, timetable: &'a Timetable) -> Self {
+    pub(super) fn new(script: Script, timetable: &'a WorkloadPlan) -> Self {
         let mut run = Self { timetable, pins: Vec::new(), plans: Vec::new() };
         let end = timetable.load.map_or(0, |load| load.storm);
         match script {
@@ -83,7 +83,7 @@ impl<'a> Scripted<'a> {
         let (workload, start) = (self.timetable.workload, end - 63_000);
         // In the `once` workload, the target may be a client.
         let node = NodeId(self.timetable.target().0 % workload.nodes as u16);
-        self.plan(start + 1_000, start + 2_000, Disruption::Isolate { node, one_way: true });
+        self.plan(start + 1_000, start + 2_000, PlannedFaultKind::Isolate { node, one_way: true });
         self.cut(start + 2_000, start + 62_000, Without(0));
         let calls =
             [(10, true), (1_010, true), (4_000, false), (4_600, true), (61_900, false), (62_600, false)];
@@ -114,7 +114,7 @@ impl<'a> Scripted<'a> {
         self.change(0, start + 895 - STRIDE * round, a);
         // The restart keeps the writer from finishing later, and its client gives up meanwhile.
         self.cut(start + 900, start + 1_400, Blackout);
-        let crash = Disruption::Crash { node: self.timetable.target(), sends: None, down: Some(DOWN) };
+        let crash = PlannedFaultKind::Crash { node: self.timetable.target(), sends: None, down: Some(DOWN) };
         self.plan(start + 950, start + 1_000, crash);
         self.cut(start + 1_400, start + 1_750, Without(1 - holder));
         self.read(reader, start + 1_410);
@@ -125,10 +125,10 @@ impl<'a> Scripted<'a> {
     fn late_reply(&mut self, round: u64) {
         let (start, a, b) = (round * ROUND, 2 * round + 1, 2 * round + 2);
         self.read(0, start + 10);
-        self.plan(start + 500, start + 600, Disruption::Stragglers { most: MOST_LAG });
+        self.plan(start + 500, start + 600, PlannedFaultKind::Stragglers { most: MOST_LAG });
         [(500, a), (600, b), (700, a)].into_iter().for_each(|(at, value)| self.change(0, start + at, value));
         let node = self.timetable.target();
-        self.plan(start + 720, start + 1_300, Disruption::Isolate { node, one_way: true });
+        self.plan(start + 720, start + 1_300, PlannedFaultKind::Isolate { node, one_way: true });
         self.cut(start + 1_300, start + ROUND, Without(0));
         self.read(1, start + 1_310);
     }
@@ -143,15 +143,15 @@ impl<'a> Scripted<'a> {
 
     fn pin(&mut self, client: usize, at: u64, is_change: bool, value: u64) {
         let earlier = self.pins.iter().filter(|pin| pin.client == client).count() as u64;
-        self.pins.push(Pin { client, slot: earlier * LITERALS + value, is_change, at: instant(at) });
+        self.pins.push(PinnedCall { client, slot: earlier * LITERALS + value, is_change, at: instant(at) });
     }
 
     fn cut(&mut self, from: u64, until: u64, links: Links) {
         links.cuts(self.timetable.target()).into_iter().for_each(|cut| self.plan(from, until, cut));
     }
 
-    fn plan(&mut self, from: u64, until: u64, fault: Disruption) {
-        self.plans.push(Planned { from: instant(from), until: instant(until), fault });
+    fn plan(&mut self, from: u64, until: u64, fault: PlannedFaultKind) {
+        self.plans.push(PlannedFault { from: instant(from), until: instant(until), fault });
     }
 }
 

@@ -9,11 +9,11 @@ use lightcone_analysis::ddmin;
 use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::{Act, Action, Engine, Tape};
 
-use super::super::jobs::{Small, finish, shrunk_within};
+use super::super::jobs::{ShrunkRun, finish, shrunk_within};
 use crate::scenes::RunSpec;
 use crate::scenes::sandbox::HANDLERS;
 use crate::scenes::sandbox::workload::referee;
-use crate::scenes::sandbox::workload::timetable::{Pin, Timetable, with_pins};
+use crate::scenes::sandbox::workload::timetable::{PinnedCall, WorkloadPlan, with_pins};
 
 /// The quick budget in (events, interpreter steps), used to compare failing runs. It applies separately to
 /// removing calls and to each pass over the faults. The run that is shown gets the `THOROUGH` budget.
@@ -47,9 +47,9 @@ struct Shrinking {
 
 /// Removes the faults and client calls that a run's failure does not need. Returns `None` if the run does not
 /// fail.
-pub(super) fn shrunk(budget: (u64, u64), run: &RunSpec) -> Option<Small> {
+pub(super) fn shrunk(budget: (u64, u64), run: &RunSpec) -> Option<ShrunkRun> {
     let ended = finish(run);
-    let timetable = Timetable::of(run)?;
+    let timetable = WorkloadPlan::of(run)?;
     let is_stress = timetable.load.is_some();
     let parts = if is_stress { 1 + referee::calls(&ended).len() as u64 / CALLS_A_BUDGET } else { 1 };
     let budget = (budget.0 / parts, budget.1 / parts);
@@ -77,23 +77,23 @@ pub(super) fn shrunk(budget: (u64, u64), run: &RunSpec) -> Option<Small> {
     // Ignore a stress run's calls: a bug that only it finds may need many, and no later run would be smaller.
     let calls = if is_stress { 0 } else { calls };
     let faults = small.faults + calls / CALLS_A_FAULT + LIMIT * usize::from(is_limit);
-    Some(Small { run: Box::new(best.run), faults, turns: ended.turns(), ..small })
+    Some(ShrunkRun { run: Box::new(best.run), faults, turns: ended.turns(), ..small })
 }
 
 /// Returns the random client calls of a finished run as an explicit list with fixed times.
-fn pins(run: &RunSpec, ended: &Engine) -> Option<Vec<Pin>> {
-    let (timetable, mut all) = (Timetable::of(run)?, Vec::<Pin>::new());
+fn pins(run: &RunSpec, ended: &Engine) -> Option<Vec<PinnedCall>> {
+    let (timetable, mut all) = (WorkloadPlan::of(run)?, Vec::<PinnedCall>::new());
     for call in referee::calls(ended).iter().filter(|it| it.at < timetable.calls_end()) {
         let client = call.client.index() - timetable.workload.nodes;
         let slot = all.iter().filter(|it| it.client == client).count() as u64;
-        all.push(Pin { client, slot, is_change: call.is_change(), at: call.at });
+        all.push(PinnedCall { client, slot, is_change: call.is_change(), at: call.at });
     }
     Some(all)
 }
 
 impl Shrinking {
-    fn pins(&self) -> Option<Vec<Pin>> {
-        Timetable::of(&self.run)?.pins
+    fn pins(&self) -> Option<Vec<PinnedCall>> {
+        WorkloadPlan::of(&self.run)?.pins
     }
 
     fn is_spent(&self) -> bool {
@@ -149,7 +149,7 @@ impl Shrinking {
 
     /// Tries shifting all calls and faults earlier, so that the run does not begin with a long wait.
     fn start_early(&mut self) {
-        let Some(Timetable { pins: Some(mut pins), storm, .. }) = Timetable::of(&self.run) else { return };
+        let Some(WorkloadPlan { pins: Some(mut pins), storm, .. }) = WorkloadPlan::of(&self.run) else { return };
         let wait = pins.first().map_or(Duration::ZERO, |first| first.at.since(TrueTime::ZERO + FIRST_CALL));
         let moved = |at: &mut TrueTime| at.0 = at.0.saturating_sub(wait.0);
         pins.iter_mut().for_each(|pin| moved(&mut pin.at));

@@ -2,10 +2,10 @@
 //! `reliable` dials and planned faults.
 
 use lightcone_engine::base::{Draw, Duration, NodeId, Seed, TrueTime};
-use lightcone_engine::sim::{Disruption, Planned, Settings};
+use lightcone_engine::sim::{PlannedFaultKind, PlannedFault, Settings};
 
 use super::script::Script;
-use crate::explore::storm::{self, Hazard, PERCENT, Storm};
+use crate::explore::storm::{self, StormFaultKind, PERCENT, Storm};
 
 /// The number of nodes that stress faults affect. In the `once` workload, these are the single server and its
 /// two clients.
@@ -71,24 +71,24 @@ const CUT_BY: Duration = Duration::millis(100);
 impl Fault {
     /// Returns the kind of fault that the program's header must allow for this one to apply, or `None` if
     /// there is no requirement.
-    pub(super) fn hazard(self) -> Option<Hazard> {
+    pub(super) fn hazard(self) -> Option<StormFaultKind> {
         Some(match self {
             Self::Lag(_) | Self::Scripted(_) => return None,
-            Self::Loss(_) => Hazard::Loss,
-            Self::Copies(_) => Hazard::Copies,
-            Self::Delay(_) | Self::Stragglers(_) => Hazard::Delay,
+            Self::Loss(_) => StormFaultKind::Loss,
+            Self::Copies(_) => StormFaultKind::Copies,
+            Self::Delay(_) | Self::Stragglers(_) => StormFaultKind::Delay,
             Self::Partitions(_) | Self::LongCut | Self::Bridge | Self::Phases(_) | Self::Ambush { .. } => {
-                Hazard::Partitions
+                StormFaultKind::Partitions
             }
-            Self::Restarts(_) | Self::RestartsOfOne(_) | Self::TornBroadcasts(_) => Hazard::Crashes,
+            Self::Restarts(_) | Self::RestartsOfOne(_) | Self::TornBroadcasts(_) => StormFaultKind::Crashes,
         })
     }
 }
 
 impl Links {
     /// Returns the partitions that leave only these links working.
-    pub(super) fn cuts(self, target: NodeId) -> Vec<Disruption> {
-        let isolate = |node| Disruption::Isolate { node, one_way: false };
+    pub(super) fn cuts(self, target: NodeId) -> Vec<PlannedFaultKind> {
+        let isolate = |node| PlannedFaultKind::Isolate { node, one_way: false };
         match self {
             Self::Through(places) => vec![bridge(after(target, places))],
             Self::Without(places) => vec![isolate(after(target, places))],
@@ -114,32 +114,32 @@ pub(super) fn set_rates(faults: &[Fault], most_lag: Duration, settings: &mut Set
 
 /// Generates the timed faults, such as partitions and crashes, for `faults`. Per-message rates and scripts
 /// are handled elsewhere.
-pub(super) fn plans(faults: &[Fault], storm: &Storm<'_>, target: NodeId, seed: Seed) -> Vec<Planned> {
+pub(super) fn plans(faults: &[Fault], storm: &Storm<'_>, target: NodeId, seed: Seed) -> Vec<PlannedFault> {
     let drawn = |(nth, fault): (u64, &Fault)| {
         plans_of(*fault, storm, target, &mut storm::stream(seed, "stress", nth))
     };
     (0..).zip(faults).flat_map(drawn).collect()
 }
 
-fn plans_of(fault: Fault, storm: &Storm<'_>, target: NodeId, draw: &mut Draw) -> Vec<Planned> {
-    let lasting = |from, fault| vec![Planned { from, until: storm.stretch.end, fault }];
+fn plans_of(fault: Fault, storm: &Storm<'_>, target: NodeId, draw: &mut Draw) -> Vec<PlannedFault> {
+    let lasting = |from, fault| vec![PlannedFault { from, until: storm.stretch.end, fault }];
     let units = |ms| Duration::millis(ms).0 / storm.unit.0;
     match fault {
         Fault::Loss(_) | Fault::Copies(_) | Fault::Delay(_) | Fault::Lag(_) | Fault::Scripted(_) => {
             Vec::new()
         }
         Fault::Stragglers(ms) => {
-            lasting(TrueTime::ZERO, Disruption::Stragglers { most: Duration::millis(ms) })
+            lasting(TrueTime::ZERO, PlannedFaultKind::Stragglers { most: Duration::millis(ms) })
         }
         Fault::Partitions(ms) => storm.in_stretches(draw, (1, units(ms)), |draw| storm.partition(draw)),
         Fault::LongCut => {
-            lasting(TrueTime(draw.below(CUT_BY.0)), Disruption::Isolate { node: target, one_way: false })
+            lasting(TrueTime(draw.below(CUT_BY.0)), PlannedFaultKind::Isolate { node: target, one_way: false })
         }
         Fault::Bridge => lasting(TrueTime::ZERO, bridge(target)),
         Fault::Phases(all) => phases(storm, all, target, draw),
         Fault::Ambush { every, after } => {
             storm.in_stretches(draw, (units(every / 2), units(every * 3 / 2)), |_| {
-                Some(Disruption::Ambush { after: Duration::millis(after) })
+                Some(PlannedFaultKind::Ambush { after: Duration::millis(after) })
             })
         }
         Fault::Restarts(every) => restarts(storm, every, None, None, draw),
@@ -154,16 +154,16 @@ pub(super) fn after(node: NodeId, places: u16) -> NodeId {
 }
 
 /// Returns the fault that cuts the link between the two nodes other than `node`.
-fn bridge(node: NodeId) -> Disruption {
+fn bridge(node: NodeId) -> PlannedFaultKind {
     let [one, other] = [1, 2].map(|places| after(node, places));
-    Disruption::Cut { from: one.min(other), to: one.max(other) }
+    PlannedFaultKind::Cut { from: one.min(other), to: one.max(other) }
 }
 
-fn phases(storm: &Storm<'_>, all: &[(Links, u64, u64)], target: NodeId, draw: &mut Draw) -> Vec<Planned> {
+fn phases(storm: &Storm<'_>, all: &[(Links, u64, u64)], target: NodeId, draw: &mut Draw) -> Vec<PlannedFault> {
     let (mut plans, mut from) = (Vec::new(), storm.stretch.start);
     for &(links, least, most) in all {
         let until = (from + Duration::millis(draw.between(least, most))).min(storm.stretch.end);
-        plans.extend(links.cuts(target).into_iter().map(|fault| Planned { from, until, fault }));
+        plans.extend(links.cuts(target).into_iter().map(|fault| PlannedFault { from, until, fault }));
         from = until;
     }
     plans
@@ -175,13 +175,13 @@ fn restarts(
     node: Option<NodeId>,
     sends: Option<u16>,
     draw: &mut Draw,
-) -> Vec<Planned> {
+) -> Vec<PlannedFault> {
     let (mut from, until) = (storm.stretch.start, storm.stretch.end);
     let next = || {
         from = from + Duration(draw.between(1, Duration::millis(2 * every).0));
         let node = node.unwrap_or_else(|| storm.node(draw));
         let down = Some(Duration(draw.between(DOWN.0 / 4, DOWN.0)));
-        (from < until).then_some(Planned { from, until, fault: Disruption::Crash { node, sends, down } })
+        (from < until).then_some(PlannedFault { from, until, fault: PlannedFaultKind::Crash { node, sends, down } })
     };
     std::iter::from_fn(next).collect()
 }

@@ -6,7 +6,7 @@
 
 use lightcone_engine::base::NodeId;
 
-use super::chain::{Chain, EARLIER, LATEST, Need};
+use super::chain::{Chain, EARLIER, LATEST, Dependency};
 use super::replay::Replay;
 
 /// The maximum number of earlier writes that the story includes as causes of a panic.
@@ -38,7 +38,7 @@ impl Causes<'_> {
     }
 
     /// Returns the steps that handle a peer's message and produce an output that the failure depends on.
-    fn replies(&self) -> impl Iterator<Item = (usize, &Need)> {
+    fn replies(&self) -> impl Iterator<Item = (usize, &Dependency)> {
         let all = self.chain.0.iter().map(|(place, need)| (*place, need));
         all.filter(|(place, need)| !need.outputs.is_empty() && self.peer(*place).is_some())
     }

@@ -34,7 +34,7 @@ pub(super) const EARLIER: u8 = 2;
 /// Describes how a failure depends on one step: which of its writes and outputs matter, and what the step
 /// itself depends on.
 #[derive(Clone, Default)]
-pub(super) struct Need {
+pub(super) struct Dependency {
     /// The distance from this step to the failure in the dependency graph. 0 is a direct dependency.
     pub(super) depth: u32,
     pub(super) fields: BTreeSet<usize>,
@@ -65,7 +65,7 @@ pub(super) enum ClockError {
 
 /// The steps that a failure depends on, keyed by step index.
 #[derive(Default)]
-pub(super) struct Chain(pub(super) BTreeMap<usize, Need>);
+pub(super) struct Chain(pub(super) BTreeMap<usize, Dependency>);
 
 /// Re-runs handlers and checks with altered states, within a budget of calls and interpreter steps.
 struct Experiments<'a> {
@@ -77,7 +77,7 @@ struct Experiments<'a> {
 /// The serialised field values of each node, as modified for a trial re-run.
 type States<'a> = BTreeMap<NodeId, Vec<&'a [u8]>>;
 
-impl Need {
+impl Dependency {
     fn add_output(&mut self, output: Option<EventId>, sides: u8) {
         self.outputs.extend(output);
         self.sides |= sides;
@@ -106,7 +106,7 @@ impl Chain {
                     need.key_fields.insert(field);
                 }
             }
-            None => chain.0.extend(replay.steps.len().checked_sub(1).map(|last| (last, Need::default()))),
+            None => chain.0.extend(replay.steps.len().checked_sub(1).map(|last| (last, Dependency::default()))),
         }
         chain.follow(&mut experiments);
         chain
@@ -126,8 +126,8 @@ impl Chain {
         chain
     }
 
-    fn need(&mut self, step: usize, depth: u32) -> &mut Need {
-        let need = self.0.entry(step).or_insert_with(|| Need { depth, ..Need::default() });
+    fn need(&mut self, step: usize, depth: u32) -> &mut Dependency {
+        let need = self.0.entry(step).or_insert_with(|| Dependency { depth, ..Dependency::default() });
         need.depth = need.depth.min(depth);
         need
     }
@@ -179,7 +179,7 @@ impl Chain {
                 written.sides |= need.sides;
                 need.crashes.extend(replay.steps[writer].call.is_none().then_some(writer));
             }
-            self.0.insert(place, Need { writes, ..need });
+            self.0.insert(place, Dependency { writes, ..need });
         }
     }
 }

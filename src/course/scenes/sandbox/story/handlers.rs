@@ -9,7 +9,7 @@ use lightcone_engine::sim::EventKind;
 use lightcone_exercises::sandbox::EffectKind;
 use lightcone_words::say;
 
-use super::chain::{Chain, ClockError, Need};
+use super::chain::{Chain, ClockError, Dependency};
 use super::faults::{Arrival, Faults};
 use super::order::Order;
 use super::replay::{Change, Replay, Step};
@@ -30,10 +30,10 @@ const MAX_UNNEEDED: usize = 2;
 const MIN_COPIED: usize = 3;
 
 /// A handler call that the story describes.
-struct Told<'a> {
+struct NarratedCall<'a> {
     place: usize,
     step: &'a Step,
-    need: Need,
+    need: Dependency,
     arrival: Option<Arrival>,
     /// The receive event of the message that this handler's message overtook, if any.
     overtaken: Option<EventId>,
@@ -43,13 +43,13 @@ struct Told<'a> {
 /// Describes the handlers that the failure depends on, and those that received a late, duplicated or altered
 /// message.
 pub(super) fn tell(replay: &Replay<'_>, chain: &Chain, faults: &Faults, order: &Order) -> Vec<Sentence> {
-    let mut all: Vec<Told<'_>> = Vec::new();
+    let mut all: Vec<NarratedCall<'_>> = Vec::new();
     for (place, step) in replay.steps.iter().enumerate().filter(|(_, it)| it.call.is_some()) {
         let arrival = step.input.and_then(|input| faults.arrivals.get(&input).copied());
-        let unneeded = || arrival.map(|_| Need { depth: u32::MAX, ..Need::default() });
+        let unneeded = || arrival.map(|_| Dependency { depth: u32::MAX, ..Dependency::default() });
         if let Some(need) = chain.0.get(&place).cloned().or_else(unneeded) {
             let overtaking = order.overtaking.filter(|(early, _)| *early == place);
-            all.push(Told {
+            all.push(NarratedCall {
                 place,
                 step,
                 need,
@@ -60,7 +60,7 @@ pub(super) fn tell(replay: &Replay<'_>, chain: &Chain, faults: &Faults, order: &
         }
     }
     pick(replay, &mut all, SHORT.saturating_sub(faults.sentences.len() + 1));
-    let is_repeat = |one: &Told<'_>, next: &Told<'_>| {
+    let is_repeat = |one: &NarratedCall<'_>, next: &NarratedCall<'_>| {
         let (trace, Some((first, second))) = (replay.trace, one.step.input.zip(next.step.input)) else {
             return false;
         };
@@ -82,16 +82,16 @@ pub(super) fn tell(replay: &Replay<'_>, chain: &Chain, faults: &Faults, order: &
 /// - restarts that change a relevant field;
 /// - the first handler affected by each crash or clock error;
 /// - then the others closest to the failure, until there are `room` in total.
-fn pick(replay: &Replay<'_>, all: &mut [Told<'_>], room: usize) {
+fn pick(replay: &Replay<'_>, all: &mut [NarratedCall<'_>], room: usize) {
     let keys = all.iter_mut().rev().filter(|it| it.need.depth == 0 && it.step.input.is_some());
     keys.take(MAX_KEYS).for_each(|it| it.is_main = true);
     let keys = all.iter().filter(|it| it.is_main);
-    let values = keys.flat_map(|&Told { step, ref need, .. }| {
+    let values = keys.flat_map(|&NarratedCall { step, ref need, .. }| {
         need.key_fields.iter().map(move |&it| (it, &step.after[it]))
     });
     for (field, value) in values.filter(|(_, value)| value.len() >= MIN_COPIED).collect::<Vec<_>>() {
         let is_source =
-            |it: &&mut Told<'_>| it.need.fields.contains(&field) && it.step.after[field] == *value;
+            |it: &&mut NarratedCall<'_>| it.need.fields.contains(&field) && it.step.after[field] == *value;
         all.iter_mut().find(is_source).into_iter().for_each(|source| source.is_main = true);
     }
     let (mut crashes, mut clocks) = (BTreeSet::new(), BTreeSet::new());
@@ -106,7 +106,7 @@ fn pick(replay: &Replay<'_>, all: &mut [Told<'_>], room: usize) {
     let watched: BTreeSet<usize> = all.iter().flat_map(|it| it.need.key_fields.iter().copied()).collect();
     let mut others: Vec<usize> = (0..all.len()).filter(|&place| !all[place].is_main).collect();
     others.order_by_key(|&place| {
-        let Told { need, step, .. } = &all[place];
+        let NarratedCall { need, step, .. } = &all[place];
         (step.input.is_none(), need.fields.is_disjoint(&watched), need.depth, Reverse(place))
     });
     let room = room.saturating_sub(all.len() - others.len());
@@ -116,7 +116,7 @@ fn pick(replay: &Replay<'_>, all: &mut [Told<'_>], room: usize) {
 
 /// Describes one handler call, or consecutive calls on one node with equal inputs. `read` contains the fields
 /// that any step depends on.
-fn sentence(replay: &Replay<'_>, repeats: &[Told<'_>], read: &BTreeSet<usize>) -> Sentence {
+fn sentence(replay: &Replay<'_>, repeats: &[NarratedCall<'_>], read: &BTreeSet<usize>) -> Sentence {
     let (trace, first, last) = (replay.trace, &repeats[0], &repeats[repeats.len() - 1]);
     let is_key = first.is_main && !first.need.key_fields.is_empty();
     let is_needed = |field: usize| match is_key {
@@ -176,7 +176,7 @@ fn sentence(replay: &Replay<'_>, repeats: &[Told<'_>], read: &BTreeSet<usize>) -
 }
 
 /// Describes the input that triggered the handler calls, as in `N0 gets Add(1) from N1`.
-fn input(replay: &Replay<'_>, repeats: &[Told<'_>]) -> String {
+fn input(replay: &Replay<'_>, repeats: &[NarratedCall<'_>]) -> String {
     let (trace, first) = (replay.trace, &repeats[0]);
     let node = replay.actor(first.step);
     let Some(event) = first.step.input else { return say!("story.starts", node) };

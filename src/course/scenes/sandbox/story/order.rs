@@ -8,7 +8,7 @@ use lightcone_engine::sim::EventKind;
 use lightcone_exercises::sandbox::{Call, HandlerCall};
 
 use super::super::interpreter::outcome;
-use super::chain::{Chain, Need};
+use super::chain::{Chain, Dependency};
 use super::replay::{Replay, Step, joined};
 
 /// The maximum number of handlers to re-run while looking for a message that arrived too early.
@@ -45,7 +45,7 @@ impl Order {
             let step = &replay.steps[place];
             let sends = step.outputs.iter().copied().filter(|it| replay.trace.kind(*it) == EventKind::Send);
             let (fields, outputs) = (step.written().collect(), sends.collect());
-            chain.0.entry(place).or_insert(Need { depth: u32::MAX, fields, outputs, ..Need::default() });
+            chain.0.entry(place).or_insert(Dependency { depth: u32::MAX, fields, outputs, ..Dependency::default() });
         }
         Self { main: way.into_iter().take(MAX_SHORT_WAY).chain(pair).collect(), overtaking }
     }

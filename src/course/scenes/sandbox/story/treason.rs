@@ -2,18 +2,18 @@
 //! honest node talks to.
 
 use lightcone_engine::base::{EventId, NodeId, Sort, TrueTime};
-use lightcone_engine::sim::{Act, Engine, Planned, Trace};
+use lightcone_engine::sim::{Act, Engine, PlannedFault, Trace};
 use lightcone_words::say;
 
 use super::super::source::Source;
-use super::super::traitors::{Sides, faces_in_words};
+use super::super::traitors::{ByzantineConfig, faces_in_words};
 use super::faults::event_at;
 use super::{Sentence, names};
 
 /// Describes the Byzantine configuration at the start, and each change to it up to the event `end`. Returns
 /// nothing if the program has no Byzantine nodes.
 pub(super) fn tell(run: &Engine, text: &str, end: EventId) -> Vec<Sentence> {
-    let (trace, mut plans) = (run.trace(), Vec::<&Planned>::new());
+    let (trace, mut plans) = (run.trace(), Vec::<&PlannedFault>::new());
     for action in run.tape().actions() {
         if let Act::Plan(plan) = &action.act {
             plans.extend(plan.fault.is_treason().then_some(plan));
@@ -22,7 +22,7 @@ pub(super) fn tell(run: &Engine, text: &str, end: EventId) -> Vec<Sentence> {
     let Ok(source) = Source::read(text) else { return Vec::new() };
     let mut instants: Vec<TrueTime> = plans.iter().map(|plan| plan.from).chain([TrueTime::ZERO]).collect();
     instants.order();
-    let (mut sentences, mut before) = (Vec::new(), None::<Sides>);
+    let (mut sentences, mut before) = (Vec::new(), None::<ByzantineConfig>);
     for at in instants {
         let mut in_force = plans.iter().filter(|it| (it.from..it.until).contains(&at)).map(|it| &it.fault);
         let Some((sides, event)) = source.sides(&mut in_force).zip(event_at(trace, at)) else { break };
@@ -43,7 +43,7 @@ pub(super) fn tell(run: &Engine, text: &str, end: EventId) -> Vec<Sentence> {
 
 /// Describes which Byzantine program instances `nodes` talk to, as in
 /// `N2 talks with the first face; N1 and N3 talk with the second face`.
-fn talks(trace: &Trace, sides: &Sides, nodes: &[NodeId]) -> String {
+fn talks(trace: &Trace, sides: &ByzantineConfig, nodes: &[NodeId]) -> String {
     let mut clauses = Vec::new();
     for faces in [[true, false], [false, true], [true, true], [false, false]] {
         let own = || nodes.iter().copied().filter(|node| sides.faces(*node) == faces);

@@ -1,7 +1,7 @@
 //! The debugger's view of one turn: its input, the node's fields, and its outputs.
 
 use lightcone_engine::base::{EventId, NodeId};
-use lightcone_exercises::Mistake;
+use lightcone_exercises::SourceError;
 use lightcone_exercises::sandbox::{self, Bytes, Effect, EffectKind, FieldText, Label, Reply, Request};
 
 use super::super::interpreter::{Exchange, ask, quote};
@@ -20,7 +20,7 @@ pub struct Details {
     /// The turn's outputs: printed lines, then the disk write, then the commands in order.
     pub outputs: Vec<Output>,
     /// The error, if the turn failed.
-    pub failure: Option<Mistake>,
+    pub failure: Option<SourceError>,
 }
 
 /// The input that triggered a handler.

@@ -10,8 +10,8 @@ use lightcone_engine::sim::{Call, Card, Class, Context, Incoming, Item, NoteKind
 use lightcone_exercises::workload::{Packet, Variant};
 use serde::{Serialize, Serializer};
 
-use super::Owed;
-use super::timetable::{BEAT, Kind, LITERALS, PATIENCE, TRIES, Timetable, stream};
+use super::Liveness;
+use super::timetable::{BEAT, Kind, LITERALS, PATIENCE, TRIES, WorkloadPlan, stream};
 
 const CALL: TimerId = TimerId::new("call", 0);
 pub(super) const TIMEOUT: TimerId = TimerId::new("timeout", 0);
@@ -50,7 +50,7 @@ pub(super) enum Phase {
 
 #[derive(Clone)]
 pub(super) struct Client {
-    pub(super) timetable: Arc<Timetable>,
+    pub(super) timetable: Arc<WorkloadPlan>,
     /// This client's index among the clients.
     place: usize,
     /// The seed for this client's random choices. Each call derives its own stream from its slot number, so
@@ -79,7 +79,7 @@ pub(super) struct Client {
 }
 
 impl Client {
-    pub(super) fn new(timetable: Arc<Timetable>, place: usize) -> Self {
+    pub(super) fn new(timetable: Arc<WorkloadPlan>, place: usize) -> Self {
         Self {
             timetable,
             place,
@@ -205,7 +205,7 @@ impl Client {
         let Some((request, node)) = &self.last else { return };
         cx.again(is_again).send_as(Class::Ordinary, *node, request.variant.name(), None, &request.to_bytes());
         match self.timetable.workload.owed {
-            Owed::All => cx.set_timer(REPEAT, REPEAT_EVERY),
+            Liveness::All => cx.set_timer(REPEAT, REPEAT_EVERY),
             _ => cx.set_timer(TIMEOUT, PATIENCE),
         }
     }
@@ -231,8 +231,8 @@ impl Client {
         cx.cancel_timer(REPEAT);
         self.phase = match self.timetable.workload.owed {
             _ if self.timetable.is_dead(self.home()) => Phase::Done,
-            Owed::Majority if self.timetable.has_turns() => Phase::Waiting,
-            Owed::Local if self.timetable.workload.is_gossip() => Phase::LastRead,
+            Liveness::Majority if self.timetable.has_turns() => Phase::Waiting,
+            Liveness::Local if self.timetable.workload.is_gossip() => Phase::LastRead,
             _ => Phase::Done,
         };
         if self.phase == Phase::LastRead {

@@ -7,29 +7,29 @@ use lightcone_words::{fill_parts, say};
 
 use super::calls::Call;
 use super::rules::{Finding, places, posted};
-use super::timetable::{Kind, TRIES, Timetable};
+use super::timetable::{Kind, TRIES, WorkloadPlan};
 use super::totals::Totals;
-use super::{Owed, Rule};
+use super::{Liveness, Rule};
 
 /// Returns a liveness violation that exists at time `now`, such as an overdue reply.
-pub(super) fn check(timetable: &Timetable, calls: &[Call], trace: &Trace, now: TrueTime) -> Option<Finding> {
+pub(super) fn check(timetable: &WorkloadPlan, calls: &[Call], trace: &Trace, now: TrueTime) -> Option<Finding> {
     let due = timetable.due();
     match timetable.workload.owed {
-        Owed::All => {
+        Liveness::All => {
             let open = places(calls, |it| it.answered.is_none() && now >= due).next()?;
             let (call, time) = (&calls[open], Duration::millis(due.since(calls[open].at).0 / 1_000_000));
             let sentence = say!("workload.unanswered.all", who = call.who, request = call.request(), time);
             Some(Finding::new(say!("workload.unanswered.all.label"), sentence, [open]))
         }
-        Owed::Local => local(calls, trace).or_else(|| last_reads(timetable, calls, due)),
-        Owed::Majority if timetable.kind == Kind::Score => {
+        Liveness::Local => local(calls, trace).or_else(|| last_reads(timetable, calls, due)),
+        Liveness::Majority if timetable.kind == Kind::Score => {
             let late: Vec<usize> = places(calls, |it| it.gave_up.is_some()).collect();
             (now >= due && late.len() * 2 > calls.len()).then(|| {
                 let sentence = say!("workload.unanswered.half", late = late.len(), all = calls.len());
                 Finding::new(say!("workload.unanswered.label"), sentence, late)
             })
         }
-        Owed::Majority => {
+        Liveness::Majority => {
             // Clients take turns, so one client's attempts are consecutive.
             let tries = &calls[calls.len().checked_sub(TRIES)?..];
             let (who, is_change) = (tries[0].who, tries[0].is_change());
@@ -69,7 +69,7 @@ fn local(calls: &[Call], trace: &Trace) -> Option<Finding> {
 
 /// Returns whether every surviving node has answered its early read, with results that already meet the
 /// requirements for final reads.
-pub(super) fn agree_early(timetable: &Timetable, calls: &[Call]) -> bool {
+pub(super) fn agree_early(timetable: &WorkloadPlan, calls: &[Call]) -> bool {
     let Some(since) = timetable.early_reads() else { return false };
     let has_read =
         |node| calls.iter().any(|call| call.node == node && call.at >= since && call.answered.is_some());
@@ -79,7 +79,7 @@ pub(super) fn agree_early(timetable: &Timetable, calls: &[Call]) -> bool {
 
 /// Checks the reads made from `since` onwards. Reports reads that disagree, or that miss an addition
 /// acknowledged by a surviving node.
-fn last_reads(timetable: &Timetable, calls: &[Call], since: TrueTime) -> Option<Finding> {
+fn last_reads(timetable: &WorkloadPlan, calls: &[Call], since: TrueTime) -> Option<Finding> {
     let reads: Vec<usize> = places(calls, |call| call.at >= since && call.answered.is_some()).collect();
     let is_late = timetable.early_reads().is_some();
     let mut pairs = reads.iter().flat_map(|one| reads.iter().map(move |other| (*one, *other)));

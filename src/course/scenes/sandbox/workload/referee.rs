@@ -13,7 +13,7 @@ use super::calls::{self, Call};
 use super::client::{Client, Phase};
 use super::owed;
 use super::rules::{self, Finding, Undecided};
-use super::timetable::Timetable;
+use super::timetable::WorkloadPlan;
 use crate::scenes::RunSpec;
 
 /// The ID of the safety claim: all replies satisfy the workload's rule.
@@ -30,7 +30,7 @@ const STRESS_STEPS: u64 = MAX_STEPS * STRESS_SCALE as u64;
 
 /// Additional information about how a run ended, which a submission needs besides pass or fail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Detail {
+pub enum RunDetail {
     /// There is nothing further to report.
     Plain,
     /// The run failed because a reply was wrong.
@@ -43,7 +43,7 @@ pub enum Detail {
     CutShort,
 }
 
-impl Detail {
+impl RunDetail {
     /// All variants, indexed by their discriminant.
     pub const ALL: [Self; 5] =
         [Self::Plain, Self::WrongAnswer, Self::MissingAnswer, Self::Undecided, Self::CutShort];
@@ -97,11 +97,11 @@ pub enum BreachKind {
 
 pub(super) struct Referee {
     source: Arc<Source>,
-    timetable: Arc<Timetable>,
+    timetable: Arc<WorkloadPlan>,
 }
 
 impl Referee {
-    pub(super) fn new(source: Arc<Source>, timetable: Arc<Timetable>) -> Self {
+    pub(super) fn new(source: Arc<Source>, timetable: Arc<WorkloadPlan>) -> Self {
         Self { source, timetable }
     }
 
@@ -189,7 +189,7 @@ impl Monitor for Referee {
 /// Checks safety, and liveness if `owes` is true, at a client's latest `event`. Returns the violated claim's
 /// ID and the details.
 fn finding(
-    timetable: &Timetable,
+    timetable: &WorkloadPlan,
     calls: &[Call],
     trace: &Trace,
     event: EventId,
@@ -208,7 +208,7 @@ fn finding(
 
 /// Returns the plan of a run with a workload. It is taken from a newly spawned client, because the user may
 /// have crashed the run's own clients.
-fn timetable(run: &Engine) -> Option<Arc<Timetable>> {
+fn timetable(run: &Engine) -> Option<Arc<WorkloadPlan>> {
     let last = (run.setup().spawn)(NodeId(run.setup().nodes.len().checked_sub(1)? as u16));
     Some(Arc::clone(&last.as_any().downcast_ref::<Client>()?.timetable))
 }
@@ -238,7 +238,7 @@ pub fn judge(run: &Engine) -> Option<Breach> {
 /// Returns whether liveness is checked as well as safety. A run that the user has modified is checked only
 /// for safety.
 pub fn is_judged_in_full(run: &RunSpec) -> bool {
-    Timetable::of(run).is_none_or(|timetable| timetable.owes(run.tape.actions()))
+    WorkloadPlan::of(run).is_none_or(|timetable| timetable.owes(run.tape.actions()))
 }
 
 /// Returns the events that the explanation of a workload violation should lead to: those at which nodes

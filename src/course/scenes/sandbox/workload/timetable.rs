@@ -15,12 +15,12 @@
 //! of existing links.
 
 use lightcone_engine::base::{Cause, Chance, Draw, Duration, NodeId, Seed, Sort, TrueTime};
-use lightcone_engine::sim::{Act, Action, Dial, Disruption, Planned, Settings, Unit};
+use lightcone_engine::sim::{Act, Action, Dial, PlannedFaultKind, PlannedFault, Settings, Unit};
 use lightcone_words::say;
 
 use super::super::source::{CRASH_STOP, PARTITIONS, Source};
 use super::load::Load;
-use super::{Owed, Rule, Workload};
+use super::{Liveness, Rule, Workload};
 use crate::scenes::RunSpec;
 
 /// The common prefix of the workload dials' names.
@@ -78,7 +78,7 @@ pub(crate) enum Kind {
 
 /// A client call that is listed explicitly in the settings instead of being generated at random.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Pin {
+pub(crate) struct PinnedCall {
     /// The index of the client that makes the call.
     pub(crate) client: usize,
     /// The call's position among its client's calls in the original random run. This determines its value and
@@ -90,7 +90,7 @@ pub(crate) struct Pin {
 
 /// The plan of one workload run, excluding its random faults.
 #[derive(Debug)]
-pub(crate) struct Timetable {
+pub(crate) struct WorkloadPlan {
     pub(crate) workload: &'static Workload,
     pub(crate) number: u64,
     pub(crate) kind: Kind,
@@ -105,14 +105,14 @@ pub(crate) struct Timetable {
     pub(super) changes: u64,
     pub(super) longest_pause: Duration,
     /// The explicitly listed calls in time order, or `None` if calls are generated at random.
-    pub(crate) pins: Option<Vec<Pin>>,
+    pub(crate) pins: Option<Vec<PinnedCall>>,
     /// Whether each call's value is encoded in its slot number.
     pub(super) is_literal: bool,
     /// Whether the run has only settings that a submission could have generated.
     has_own_settings: bool,
 }
 
-impl Timetable {
+impl WorkloadPlan {
     /// Returns the plan of `run`, or `None` if its program has no workload.
     pub(crate) fn of(run: &RunSpec) -> Option<Self> {
         let source = run.program.as_ref()?;
@@ -151,8 +151,8 @@ impl Timetable {
         let may = |ids: [&str; 2]| ids.iter().any(|id| source.faults.contains(id));
         let turn = (number + 7) % 9;
         let victim = match turn / 3 {
-            _ if kind != Kind::Storm || workload.owed == Owed::All => None,
-            _ if load.is_some() && workload.owed == Owed::Majority => None,
+            _ if kind != Kind::Storm || workload.owed == Liveness::All => None,
+            _ if load.is_some() && workload.owed == Liveness::Majority => None,
             0 if may(["reliable", PARTITIONS]) => Some((NodeId(turn as u16), false)),
             1 if may(["crashes", CRASH_STOP]) => Some((NodeId(turn as u16 - 3), true)),
             _ => None,
@@ -205,10 +205,10 @@ impl Timetable {
     pub(crate) fn due(&self) -> TrueTime {
         let siege = if self.has_local_siege() { SIEGE } else { Duration::ZERO };
         match self.workload.owed {
-            Owed::All => self.storm + SIEGE,
-            Owed::Local if self.early_reads().is_some() => self.storm + siege + LONG_SPREADING,
-            Owed::Local => self.storm + siege + SPREADING,
-            Owed::Majority => self.storm + PATIENCE,
+            Liveness::All => self.storm + SIEGE,
+            Liveness::Local if self.early_reads().is_some() => self.storm + siege + LONG_SPREADING,
+            Liveness::Local => self.storm + siege + SPREADING,
+            Liveness::Majority => self.storm + PATIENCE,
         }
     }
 
@@ -221,7 +221,7 @@ impl Timetable {
 
     /// Returns whether the clients take turns testing liveness after the faults end.
     pub(super) fn has_turns(&self) -> bool {
-        self.workload.owed == Owed::Majority
+        self.workload.owed == Liveness::Majority
             && self.load.map_or(self.kind != Kind::Score, |load| load.has_turns)
     }
 
@@ -233,20 +233,20 @@ impl Timetable {
 
     /// Returns the latest time at which the clients can finish. The monitor ends the run as soon as they do.
     pub(super) fn horizon(&self) -> TrueTime {
-        let calls = if self.workload.owed == Owed::Majority { 2 * TRIES * self.workload.clients } else { 1 };
+        let calls = if self.workload.owed == Liveness::Majority { 2 * TRIES * self.workload.clients } else { 1 };
         self.due() + Duration((PATIENCE + BEAT).0 * calls as u64)
     }
 
     /// Returns the crash or isolation that is active during the liveness test. In majority workloads, the
     /// monitor heals the isolation before its planned end.
-    pub(crate) fn siege(&self) -> Option<Planned> {
+    pub(crate) fn siege(&self) -> Option<PlannedFault> {
         let (node, is_down) = self.victim?;
         let until = if self.has_local_siege() && !is_down { self.storm + SIEGE } else { self.horizon() };
         let fault = match is_down {
-            true => Disruption::Crash { node, sends: None, down: None },
-            false => Disruption::Isolate { node, one_way: false },
+            true => PlannedFaultKind::Crash { node, sends: None, down: None },
+            false => PlannedFaultKind::Isolate { node, one_way: false },
         };
-        Some(Planned { from: self.storm, until, fault })
+        Some(PlannedFault { from: self.storm, until, fault })
     }
 
     /// Returns whether `node` crashes permanently when the random faults end.
@@ -260,7 +260,7 @@ impl Timetable {
         let is_own = |action: &Action| match &action.act {
             _ if action.after_turn > 0 => false,
             Act::Only { .. } => true,
-            Act::Plan(Planned { until, fault, .. }) if self.kind == Kind::Storm => {
+            Act::Plan(PlannedFault { until, fault, .. }) if self.kind == Kind::Storm => {
                 self.siege().is_some_and(|siege| siege.fault == *fault && *until <= siege.until)
                     || *until <= self.storm && ends_soon(fault, self.load.is_some())
             }
@@ -275,7 +275,7 @@ impl Timetable {
     }
 
     fn has_local_siege(&self) -> bool {
-        self.kind == Kind::Storm && self.workload.owed == Owed::Local
+        self.kind == Kind::Storm && self.workload.owed == Liveness::Local
     }
 }
 
@@ -286,12 +286,12 @@ pub(super) fn stream(seed: u64, purpose: &str, nth: u64) -> Draw {
 }
 
 /// Returns whether a fault's effects end with its time window, or within the maximum message delay after it.
-fn ends_soon(fault: &Disruption, is_stress: bool) -> bool {
+fn ends_soon(fault: &PlannedFaultKind, is_stress: bool) -> bool {
     match *fault {
-        Disruption::Isolate { .. } | Disruption::Cut { .. } | Disruption::Ambush { .. } => true,
-        Disruption::Crash { down, .. } => down.is_some(),
-        Disruption::Slow { least, most, .. } => least.max(most) <= MOST_LAG,
-        Disruption::Stragglers { most: lag } | Disruption::Late { by: lag, .. } => {
+        PlannedFaultKind::Isolate { .. } | PlannedFaultKind::Cut { .. } | PlannedFaultKind::Ambush { .. } => true,
+        PlannedFaultKind::Crash { down, .. } => down.is_some(),
+        PlannedFaultKind::Slow { least, most, .. } => least.max(most) <= MOST_LAG,
+        PlannedFaultKind::Stragglers { most: lag } | PlannedFaultKind::Late { by: lag, .. } => {
             is_stress && lag <= MOST_LAG
         }
         _ => false,
@@ -317,26 +317,26 @@ pub(crate) fn is_dial(name: &str) -> bool {
     [RUN, PINNED, LITERAL].contains(&name) || Load::has_dial(name) || pin(name, 0).is_some()
 }
 
-fn pin(name: &str, at: i64) -> Option<Pin> {
+fn pin(name: &str, at: i64) -> Option<PinnedCall> {
     let (kind, rest) = name.strip_prefix(OWNER)?.split_once('-')?;
     let (client, slot) = rest.split_once('-')?;
     let is_change = ["read", "change"].iter().position(|it| *it == kind)? == 1;
     let (client, slot) = (client.parse::<u16>().ok()?.into(), slot.parse::<u16>().ok()?.into());
-    Some(Pin { client, slot, is_change, at: TrueTime(at.unsigned_abs()) })
+    Some(PinnedCall { client, slot, is_change, at: TrueTime(at.unsigned_abs()) })
 }
 
-fn pins(settings: &Settings) -> Vec<Pin> {
-    let mut all: Vec<Pin> = settings.dials.iter().filter_map(|(name, at)| pin(name, *at)).collect();
+fn pins(settings: &Settings) -> Vec<PinnedCall> {
+    let mut all: Vec<PinnedCall> = settings.dials.iter().filter_map(|(name, at)| pin(name, *at)).collect();
     all.order_by(|one, other| one.at.cmp(&other.at));
     all
 }
 
 /// Returns a copy of `run` in which the clients make the calls in `pins` instead of random ones.
-pub(crate) fn with_pins(run: &RunSpec, pins: &[Pin]) -> RunSpec {
+pub(crate) fn with_pins(run: &RunSpec, pins: &[PinnedCall]) -> RunSpec {
     let (mut pinned, mut settings) = (run.clone(), run.settings().clone());
     settings.dials.retain(|name, _| pin(name, 0).is_none());
     settings.dials.insert(PINNED.to_owned(), 1);
-    for Pin { client, slot, is_change, at } in pins {
+    for PinnedCall { client, slot, is_change, at } in pins {
         let kind = if *is_change { "change" } else { "read" };
         settings.dials.insert(format!("{OWNER}{kind}-{client}-{slot}"), at.0 as i64);
     }
@@ -345,6 +345,6 @@ pub(crate) fn with_pins(run: &RunSpec, pins: &[Pin]) -> RunSpec {
 }
 
 /// Returns a copy of `run` with the calls in `pins`, each of which takes its value from its slot number.
-pub(crate) fn with_literal_pins(run: &RunSpec, pins: &[Pin]) -> RunSpec {
+pub(crate) fn with_literal_pins(run: &RunSpec, pins: &[PinnedCall]) -> RunSpec {
     with_pins(run, pins).with_dials(&[(LITERAL, "1")]).expect("the dial takes a count")
 }

@@ -2,7 +2,7 @@
 
 use super::drawings::{self, RADIUS, THING};
 use super::things;
-use crate::instruments::cluster::board::Board;
+use crate::instruments::cluster::board::ClusterBuilder;
 use crate::shape::{Point, Rect, Style};
 use crate::theme::{Colour, Tone};
 
@@ -19,7 +19,7 @@ fn fill(colour: Colour) -> Style {
 }
 
 /// Draws the landscape over the top `height` pixels of the picture. The hill rises to the highest node.
-pub(super) fn draw(board: &mut Board<'_>, height: f64, is_night: bool) {
+pub(super) fn draw(board: &mut ClusterBuilder<'_>, height: f64, is_night: bool) {
     let (area, radius) = (Rect::new(5.0, 2.0, board.input.view.width - 10.0, height - 4.0), board.radius);
     let levels = || board.amid.iter().map(|node| board.seats[node.index()].y);
     let horizon = (levels().fold(0.0, f64::max) - 0.6 * radius).min(0.56 * height);

@@ -4,7 +4,7 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::Item;
 
 use super::{listed, rows, tone};
-use crate::instruments::cluster::board::{Board, Paint};
+use crate::instruments::cluster::board::{ClusterBuilder, Paint};
 use crate::shape::{Anchor, Font, Point, Rect, Style};
 use crate::theme::Tone;
 
@@ -13,7 +13,7 @@ const WIDTH: f64 = 16.0;
 
 /// Draws a node's code listing. Each line's number is taken from the end of its row's name, and its status is
 /// the text after the last closing parenthesis.
-pub(super) fn draw(board: &mut Board<'_>, node: NodeId, room: Rect) {
+pub(super) fn draw(board: &mut ClusterBuilder<'_>, node: NodeId, room: Rect) {
     let input = board.input;
     let pitch = (room.height - 8.0) / listed(input, "code").count() as f64;
     let font = Font::bold((room.width / WIDTH).min(0.7 * pitch));

@@ -6,7 +6,7 @@ use lightcone_engine::sim::{Item, NodeCard, Widget};
 use super::layout::{Layout, ROW, Side};
 use super::{drawings, listed, listing, things};
 use crate::instruments::Input;
-use crate::instruments::cluster::board::{Board, Paint};
+use crate::instruments::cluster::board::{ClusterBuilder, Paint};
 use crate::shape::{Anchor, Font, Point, Rect, Style};
 use crate::stage::{CardView, widgets};
 use crate::theme::Tone;
@@ -31,7 +31,7 @@ pub(super) fn count(input: &Input<'_>) -> usize {
 }
 
 /// Draws a node's cart or code listing, if it has one, and returns its bounding box.
-fn block(board: &mut Board<'_>, card: &NodeCard, layout: &Layout) -> Option<Rect> {
+fn block(board: &mut ClusterBuilder<'_>, card: &NodeCard, layout: &Layout) -> Option<Rect> {
     let (input, radius, hub) = (board.input, board.radius, board.beside(card.node, 0.0, 0.0));
     let is_cart = input.spec.option("cart").is_some();
     let mut lines = listed(input, "code").filter_map(|row| input.row(card.node, row));
@@ -149,7 +149,7 @@ impl Line {
 
 /// Draws a node's non-empty state rows, each at a fixed position, and returns them as text. A traitor's rows
 /// are hidden.
-pub(super) fn draw(board: &mut Board<'_>, card: &NodeCard, layout: &Layout) -> Vec<String> {
+pub(super) fn draw(board: &mut ClusterBuilder<'_>, card: &NodeCard, layout: &Layout) -> Vec<String> {
     let (input, radius, side) = (board.input, board.radius, layout.sides[card.node.index()]);
     let (hub, size) = (board.beside(card.node, 0.0, 0.0), board.font().size());
     let is_secret = card.second_face.is_some() && board.shows("masks");

@@ -7,7 +7,7 @@ use super::drawings::{self, RADIUS, THING};
 use super::{listed, rows, tone};
 use crate::hit::Hit;
 use crate::instruments::Input;
-use crate::instruments::cluster::board::{Board, ON_FILL, Paint};
+use crate::instruments::cluster::board::{ClusterBuilder, ON_FILL, Paint};
 use crate::instruments::cluster::traffic::Flight;
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Style};
 use crate::stage::chip::{centred, written};
@@ -48,7 +48,7 @@ pub(super) fn look(input: &Input<'_>, card: &NodeCard) -> Option<&'static str> {
 }
 
 /// Draws a node as an illustration that faces the centre of the picture, with its name below.
-pub(super) fn node(board: &mut Board<'_>, card: &NodeCard, name: &'static str) {
+pub(super) fn node(board: &mut ClusterBuilder<'_>, card: &NodeCard, name: &'static str) {
     let (hub, below) = (board.beside(card.node, 0.0, 0.0), board.beside(card.node, 0.0, 0.8));
     let (side, font) = ((0.6 * board.input.view.width - hub.x).signum(), board.small());
     drawings::draw(&mut board.pen, name, hub, side * board.radius / RADIUS, None);
@@ -63,7 +63,7 @@ pub(super) fn node(board: &mut Board<'_>, card: &NodeCard, name: &'static str) {
 
 /// Draws a message as an illustration on its link and returns `true`. Returns `false` if it has no
 /// illustration or is lost, so that it is drawn as a chip.
-pub(super) fn message(board: &mut Board<'_>, flight: &Flight) -> bool {
+pub(super) fn message(board: &mut ClusterBuilder<'_>, flight: &Flight) -> bool {
     let (input, ends) = (board.input, [flight.name.from, flight.name.to]);
     let is_shown = !flight.is_lost && ends.iter().all(|end| board.amid.contains(end));
     let sent = input.trace().sent(flight.message).filter(|_| is_shown);
@@ -78,7 +78,7 @@ pub(super) fn message(board: &mut Board<'_>, flight: &Flight) -> bool {
 
 /// An item drawn in or beside a shopping cart.
 #[derive(Clone)]
-struct Thing {
+struct CartItem {
     name: &'static str,
     tag: String,
     tone: Option<Tone>,
@@ -86,18 +86,18 @@ struct Thing {
 
 /// Converts a cell to cart items. A trailing number gives the quantity. Otherwise the cell is one item,
 /// labelled with the words that are not illustration names.
-fn things(input: &Input<'_>, row: &str, cell: &Item) -> Vec<Thing> {
+fn things(input: &Input<'_>, row: &str, cell: &Item) -> Vec<CartItem> {
     let ((names, tag), tone) = (read(cell), tone(input, cell));
     let Some(name) = names.first().copied().or_else(|| drawn(input, row)) else { return Vec::new() };
     match tag.rsplit(' ').next().and_then(|word| word.parse::<u64>().ok()) {
-        Some(count @ ..=MAX_COUNT) => vec![Thing { name, tag: String::new(), tone }; count as usize],
-        Some(count) => vec![Thing { name, tag: count.to_string(), tone }],
-        None => vec![Thing { name, tag, tone }],
+        Some(count @ ..=MAX_COUNT) => vec![CartItem { name, tag: String::new(), tone }; count as usize],
+        Some(count) => vec![CartItem { name, tag: count.to_string(), tone }],
+        None => vec![CartItem { name, tag, tone }],
     }
 }
 
 /// Draws a node's cart and its contents, scaled to fit `room`.
-pub(super) fn cart(board: &mut Board<'_>, node: NodeId, room: Rect) {
+pub(super) fn cart(board: &mut ClusterBuilder<'_>, node: NodeId, room: Rect) {
     let (input, at, scale) = (board.input, room.middle(), (room.width / CART.0).min(room.height / CART.1));
     drawings::draw(&mut board.pen, "cart", at, scale, None);
     for (row, place) in listed(input, "cart").zip(PLACES) {
@@ -108,7 +108,7 @@ pub(super) fn cart(board: &mut Board<'_>, node: NodeId, room: Rect) {
 }
 
 /// Draws items stacked upwards from the bottom of `room`.
-fn pile(board: &mut Board<'_>, things: &[Thing], room: Rect) {
+fn pile(board: &mut ClusterBuilder<'_>, things: &[CartItem], room: Rect) {
     let side = |across: usize| room.width / across as f64;
     let fits = |across: &usize| side(*across) * things.len().div_ceil(*across) as f64 <= room.height + 0.5;
     let across = (1..things.len().max(2)).find(fits).unwrap_or(things.len().max(2));
@@ -139,7 +139,7 @@ pub(super) fn tiles_height(input: &Input<'_>) -> f64 {
 
 /// Draws a tile for each cell of the row named by the option `tiles`. A tile shows its first illustration
 /// large, the others in a line below, and then its text.
-pub(super) fn tiles(board: &mut Board<'_>) {
+pub(super) fn tiles(board: &mut ClusterBuilder<'_>) {
     let (input, height) = (board.input, tiles_height(board.input));
     let Some(row) = input.spec.option("tiles") else { return };
     let all = Vec::from_iter(input.cards.iter().flat_map(|card| cells(input, card.node, row)));

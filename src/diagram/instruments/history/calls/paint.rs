@@ -12,7 +12,7 @@ use super::{Calls, Gap};
 use crate::instruments::pen::Pen;
 use crate::instruments::timeline::failure;
 use crate::instruments::{Action, NARROW, Rect, Target};
-use crate::place::Wish;
+use crate::place::LabelRequest;
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::{Colour, Tone};
 use crate::view::View;
@@ -450,7 +450,7 @@ impl Painter<'_> {
                 places.push(Point::new(x, on.y + dy));
             }
         }
-        let wish = Wish { size: (size.0, size.1 + 3.0), ..Wish::default() };
+        let wish = LabelRequest { size: (size.0, size.1 + 3.0), ..LabelRequest::default() };
         let Some((at, _)) = field.best(&wish, &places) else { return false };
         self.pen.class("leader");
         let foot = places.iter().position(|place| *place == at).map_or(at, |nth| feet[nth]);

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use super::{Trip, Way, ratio};
-use crate::network::Sheet;
+use super::{Trip, Endpoints, ratio};
+use crate::network::NetworkBuilder;
 use crate::shape::Rect;
 
 /// Gap between two queued messages, in pixels. `TUCKED` is how far the overflow counter may overlap the last
@@ -11,11 +11,11 @@ use crate::shape::Rect;
 const GAP: f64 = 4.0;
 const TUCKED: f64 = 3.0;
 
-impl Sheet<'_> {
+impl NetworkBuilder<'_> {
     /// Positions the queued messages among `trips` in front of their bottleneck. In a decorated scene they
     /// form a row; otherwise they overlap as needed to fit.
     pub(super) fn lined_up(&self, trips: Vec<Trip>) -> Vec<Trip> {
-        let (mut all, mut queues) = (Vec::new(), BTreeMap::<Way, Vec<Trip>>::new());
+        let (mut all, mut queues) = (Vec::new(), BTreeMap::<Endpoints, Vec<Trip>>::new());
         for trip in trips {
             if trip.is_queued { queues.entry(trip.way).or_default().push(trip) } else { all.push(trip) }
         }

@@ -7,7 +7,7 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Spread, elements, members, quoted, text};
+use super::{Expander, elements, members, quoted, text};
 
 /// Nanoseconds in a microsecond.
 const MICRO: f64 = 1e3;
@@ -134,7 +134,7 @@ impl Index {
     }
 }
 
-impl Spread<'_> {
+impl Expander<'_> {
     /// Expands the events of a Chrome trace. Fails if the trace has no flows.
     pub(super) fn chrome(&mut self, value: &str) -> Result<(), &'static str> {
         let events = elements(Event::of(value).raw("traceEvents").unwrap_or(value));

@@ -9,7 +9,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::line::Line;
-use crate::readers::guess::message_matching::{Letters, Sentence, form};
+use crate::readers::guess::message_matching::{MessageMentions, Sentence, form};
 use crate::readers::guess::rows;
 use crate::text::phrase;
 
@@ -27,7 +27,7 @@ pub(super) fn find(lines: &[Line<'_>], peers: &BTreeSet<String>) -> Option<usize
     let verb = sample.iter().filter_map(|line| line.verb()).min().unwrap_or_default();
     let tied = |at: Option<usize>| {
         let sentences: Vec<_> = sample.iter().map(|line| sentence(line, at, peers)).collect();
-        Letters::of(&sentences).tied
+        MessageMentions::of(&sentences).tied
     };
     let likely = |at: usize| {
         let column = column(&sample, at);

@@ -8,7 +8,7 @@ use super::names::{DEPTH_RANK, LINKS, Role, plain};
 use super::{MAX_NAMED, NO_PARENT, NO_SPAN, NO_VERB, Row, verb};
 use crate::graph::links::Role as Said;
 use crate::log::Log;
-use crate::readers::spans::{self, Part, Reference, Relation, Span, whole};
+use crate::readers::spans::{self, SpanRole, Reference, Relation, Span, whole};
 use crate::text::members::{each_element, each_member, scalar, string};
 use crate::text::{clock, phrase};
 
@@ -119,7 +119,7 @@ impl<'a> Row<'a> {
                 line,
                 host: &place,
                 name: &text,
-                part: self.text(Role::Part).map_or(Part::Other, |part| Part::of(&part)),
+                part: self.text(Role::Part).map_or(SpanRole::Other, |part| SpanRole::of(&part)),
                 trace: &trace,
                 id: &id,
                 has_free_ids: true,

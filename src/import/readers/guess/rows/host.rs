@@ -12,7 +12,7 @@ use lightcone_formats::Fields;
 use super::super::fit::{self, Fit};
 use super::super::vector_clock_lines;
 use super::read::read_by;
-use super::{FILE, Names, Row};
+use super::{FILE, FieldRoles, Row};
 use crate::log::Log;
 use crate::text::members::{each_member, scalar};
 
@@ -33,7 +33,7 @@ pub(super) fn fields<'a, 'f>(
     // the clocks name these hosts.
     let judge = |fields: &Fields| {
         let mut logs =
-            read_by(sample.iter().copied(), &mut Names::of(fields), Row::add_by_clock).unwrap_or_default();
+            read_by(sample.iter().copied(), &mut FieldRoles::of(fields), Row::add_by_clock).unwrap_or_default();
         let unread: usize = logs.iter().map(|log| log.unread.count as usize).sum();
         let named = |log: &Log| {
             let own = (0_u32..).zip(&log.events).filter(|(event, logged)| log.count(*event, logged.host) > 0);
@@ -48,7 +48,7 @@ pub(super) fn fields<'a, 'f>(
     };
     let (usual, is_none, is_named) = judge(fields);
     let is_told = |(_, object): &(u32, &str)| {
-        let row = Row::read(object, &mut Names::of(fields)).ok().filter(Row::has_vector);
+        let row = Row::read(object, &mut FieldRoles::of(fields)).ok().filter(Row::has_vector);
         row.is_some_and(|row| row.host().is_some() || object.contains(FILE))
     };
     if usual[0] == 0 || is_named || fields.host.is_some() || !sample.iter().any(is_told) {

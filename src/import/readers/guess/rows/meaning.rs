@@ -17,7 +17,7 @@ pub(super) struct Meaning {
 
 /// Maps field names to roles such as host or clock, and caches the results.
 #[derive(Clone, Debug)]
-pub(crate) struct Names<'a> {
+pub(crate) struct FieldRoles<'a> {
     given: [(Role, Option<&'a str>); 7],
     /// Cached meanings by field path, in order of first appearance, since objects usually repeat that order.
     pub(super) known: Vec<(String, Meaning)>,
@@ -28,7 +28,7 @@ pub(crate) struct Names<'a> {
     pub(super) style: Style,
 }
 
-impl<'a> Names<'a> {
+impl<'a> FieldRoles<'a> {
     /// Creates a mapping from the user-specified fields, with the usual names for all other roles.
     pub(crate) fn of(fields: &'a Fields) -> Self {
         let given = [

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 
 use lightcone_formats::{BadLog, Fields};
 
-use super::super::message_matching::{Letter, Letters, Sentence};
-use super::{Names, Role, Row, host};
+use super::super::message_matching::{MessageMention, MessageMentions, Sentence};
+use super::{FieldRoles, Role, Row, host};
 use crate::limits::{self, MAX_EVENTS, MAX_EXECUTIONS, MAX_WORDED_BYTES, MAX_WORDED_LINES};
 use crate::log::Log;
 use crate::text::phrase;
@@ -22,7 +22,7 @@ pub(crate) fn read<'a>(
 ) -> Result<Vec<Source>, BadLog> {
     limits::check(objects.clone().count(), MAX_EVENTS, "objects")?;
     let (fields, are_clocks_wrong) = host::fields(objects.clone(), fields);
-    let mut names = Names::of(&fields);
+    let mut names = FieldRoles::of(&fields);
     let (mut by_clock, survey) = read_surveyed(objects.clone(), &mut names, Row::add_by_clock)?;
     if names.style != survey.style() {
         names.style = survey.style();
@@ -58,7 +58,7 @@ fn has_events(logs: &[Log]) -> bool {
 /// any events.
 fn by_names<'a>(
     objects: impl Iterator<Item = (u32, &'a str)> + Clone,
-    names: &mut Names<'_>,
+    names: &mut FieldRoles<'_>,
 ) -> Result<Option<Vec<Log>>, BadLog> {
     let linked = |logs: Vec<Log>| logs.iter().any(|log| !log.links.is_empty()).then_some(logs);
     if let Some(logs) = linked(read_by(objects.clone(), names, Row::add_by_names)?) {
@@ -79,7 +79,7 @@ type Field = (String, serde_json::Value);
 /// Adds message fields to each object whose text describes a send or receive, such as `sends m1 to P2`.
 fn told<'a>(
     objects: impl Iterator<Item = (u32, &'a str)> + Clone,
-    names: &mut Names<'_>,
+    names: &mut FieldRoles<'_>,
 ) -> Vec<(u32, Cow<'a, str>)> {
     let mut said = |object: &str| {
         let row = Row::read(object, names).ok()?;
@@ -94,8 +94,8 @@ fn told<'a>(
         .iter()
         .map(|(host, text, ends)| Sentence { host, words: phrase::words(text).collect(), fields: ends })
         .collect();
-    let letters = Letters::of(&sentences);
-    let with_fields = |((line, object), letter): ((u32, &'a str), &Option<Letter<'_>>)| {
+    let letters = MessageMentions::of(&sentences);
+    let with_fields = |((line, object), letter): ((u32, &'a str), &Option<MessageMention<'_>>)| {
         let Some((letter, rest)) = letter.as_ref().zip(object.trim_start().strip_prefix('{')) else {
             return (line, Cow::Borrowed(object));
         };
@@ -117,7 +117,7 @@ fn json_text(text: &str) -> String {
 
 pub(super) fn read_by<'a>(
     objects: impl Iterator<Item = (u32, &'a str)>,
-    names: &mut Names<'_>,
+    names: &mut FieldRoles<'_>,
     mut add: impl FnMut(&Row<'a>, &mut Log, u32) -> Result<(), BadLog>,
 ) -> Result<Vec<Log>, BadLog> {
     let mut executions = Executions::default();
@@ -143,7 +143,7 @@ pub(super) fn read_by<'a>(
 /// Like [`read_by`], but also collects evidence about the timestamp format.
 fn read_surveyed<'a>(
     objects: impl Iterator<Item = (u32, &'a str)>,
-    names: &mut Names<'_>,
+    names: &mut FieldRoles<'_>,
     add: fn(&Row<'a>, &mut Log, u32) -> Result<(), BadLog>,
 ) -> Result<(Vec<Log>, Survey), BadLog> {
     let mut survey = Survey::default();

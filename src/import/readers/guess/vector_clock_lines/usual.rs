@@ -9,21 +9,21 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::line::Line;
-use super::way::Sighted;
+use super::way::ClockLine;
 
 /// The shape that distinguishes a log's vector clocks from its other lists and maps.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Usual {
+pub(super) struct ClockShape {
     /// The length of list-style clocks, or `None` to accept any length.
     places: Option<usize>,
     /// A map-style clock must have an entry for one of these hosts. If empty, any map is accepted.
     hosts: BTreeSet<String>,
 }
 
-impl Usual {
+impl ClockShape {
     /// Infers the common shape of the sampled clocks. Returns `None` if there are no outliers to filter, or
     /// too many.
-    pub(super) fn of(sample: &[Sighted<'_>]) -> Option<Self> {
+    pub(super) fn of(sample: &[ClockLine<'_>]) -> Option<Self> {
         let clocks = || sample.iter().flat_map(|sighted| &sighted.line.clocks);
         let is_most = |some: usize, all: usize| some < all && some * 3 >= all * 2;
         let mut lengths: BTreeMap<usize, usize> = BTreeMap::new();
@@ -33,7 +33,7 @@ impl Usual {
         let lists = lengths.values().sum();
         let usual = lengths.into_iter().max_by_key(|(_, count)| *count);
         let places = usual.filter(|(_, count)| is_most(*count, lists)).map(|(places, _)| places);
-        let named = |sighted: &Sighted<'_>| {
+        let named = |sighted: &ClockLine<'_>| {
             let stamped = sighted.line.stamped(false, true)?;
             stamped.named().filter(|(.., is_whole)| *is_whole).map(|(_, name, _)| name.to_owned())
         };

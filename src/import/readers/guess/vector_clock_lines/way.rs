@@ -10,8 +10,8 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::line::{Line, Stamped, words_of};
-use super::usual::Usual;
-use super::{Found, LEVELS};
+use super::usual::ClockShape;
+use super::{SourceLine, LEVELS};
 use crate::log::{Entry, Hosts, Log};
 use crate::readers::guess::fit::{self, Fit};
 use crate::readers::guess::rows;
@@ -29,7 +29,7 @@ const NOBODY: &str = "?";
 
 /// The source of the host name for a log line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Name {
+pub(super) enum HostSource {
     /// The word that is a key of the vector clock, or else the word at this index.
     Counted(usize),
     /// The word at this index in the line.
@@ -45,10 +45,10 @@ pub(super) enum Name {
 
 /// The inferred layout of a log's lines: where to find each event's clock and host.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Way {
+pub(super) struct LineLayout {
     is_list: bool,
     is_last: bool,
-    pub(super) name: Name,
+    pub(super) name: HostSource,
     /// Number of sampled events that have clock errors under this layout.
     pub(super) wrong: usize,
     /// Whether each clock line is preceded by its own line of event text.
@@ -58,18 +58,18 @@ pub(super) struct Way {
     /// The accepted host names, one per position of the list-style clocks. `None` accepts any name.
     hosts: Option<BTreeSet<String>>,
     /// The shape that identifies real clocks, if the log also contains other lists or maps.
-    pub(super) usual: Option<Usual>,
+    pub(super) usual: Option<ClockShape>,
     /// The host name for each position of a list-style clock, when hosts are inferred from the clocks.
     names: BTreeMap<u16, String>,
 }
 
 /// A sampled line that contains a vector clock, with the context that may name its host.
-pub(super) struct Sighted<'a> {
-    pub(super) found: Found<'a>,
+pub(super) struct ClockLine<'a> {
+    pub(super) found: SourceLine<'a>,
     pub(super) line: Line<'a>,
 }
 
-impl Sighted<'_> {
+impl ClockLine<'_> {
     /// Returns whether the line mentions a clock, a send or a receive.
     pub(super) fn speaks_of_events(&self) -> bool {
         words_of(self.found.text).any(|word| {
@@ -79,14 +79,14 @@ impl Sighted<'_> {
     }
 }
 
-impl Way {
+impl LineLayout {
     /// Returns the layout that best fits the sample, if any fits. `is_part` means that the log continues
     /// beyond the sample.
-    pub(super) fn of(sample: &[Sighted<'_>], is_part: bool, is_dense: bool) -> Option<Self> {
+    pub(super) fn of(sample: &[ClockLine<'_>], is_part: bool, is_dense: bool) -> Option<Self> {
         let mut best: Option<((usize, usize, usize), Self, Fit)> = None;
         let (mut rank, mut tried) = (0, Vec::new());
         for is_list in [false, true] {
-            let has_it = |sighted: &&Sighted<'_>| sighted.line.stamped(is_list, true).is_some();
+            let has_it = |sighted: &&ClockLine<'_>| sighted.line.stamped(is_list, true).is_some();
             if sample.iter().filter(has_it).count() * 2 < sample.len() {
                 continue;
             }
@@ -95,7 +95,7 @@ impl Way {
                 .extend([true, false].into_iter().take(1 + usize::from(has_several)).map(|it| (is_list, it)));
         }
         for (is_list, is_last) in tried {
-            let all: Vec<(&Sighted<'_>, Stamped<'_>)> = sample
+            let all: Vec<(&ClockLine<'_>, Stamped<'_>)> = sample
                 .iter()
                 .filter_map(|sighted| Some((sighted, sighted.line.stamped(is_list, is_last)?)))
                 .collect();
@@ -128,11 +128,11 @@ impl Way {
         if !is_dense && (fit.wrong > 0 || fit.backed < fit.events || fit.events < MIN_EVENTS) {
             return None;
         }
-        let all: Vec<(&Sighted<'_>, Stamped<'_>)> = sample
+        let all: Vec<(&ClockLine<'_>, Stamped<'_>)> = sample
             .iter()
             .filter_map(|sighted| Some((sighted, sighted.line.stamped(way.is_list, way.is_last)?)))
             .collect();
-        if fit.wrong > 0 && way.name != Name::Clock {
+        if fit.wrong > 0 && way.name != HostSource::Clock {
             let mut log = way.log(&all)?;
             fit::merge(&mut log);
             let merged = Fit::of(&mut log, is_part);
@@ -155,24 +155,24 @@ impl Way {
     }
 
     /// Returns the index of the line's host word, if the host is one of its words, and the host name.
-    pub(super) fn host(&self, found: &Found<'_>, stamped: &Stamped<'_>) -> Option<(Option<usize>, String)> {
+    pub(super) fn host(&self, found: &SourceLine<'_>, stamped: &Stamped<'_>) -> Option<(Option<usize>, String)> {
         let word = |at: usize| Some((Some(at), (*stamped.words.get(at)?).to_owned()));
         let host = match self.name {
-            Name::Counted(usual) => {
+            HostSource::Counted(usual) => {
                 stamped.named().map(|(at, name, _)| (Some(at), name.to_owned())).or_else(|| word(usual))
             }
-            Name::Word(at) => word(at),
-            Name::Back(back) => word(stamped.words_before().checked_sub(back + 1)?),
-            Name::File => Some((None, found.file?.to_owned())),
-            Name::Above(at) => Some((None, words_of(found.above).nth(at)?.to_owned())),
-            Name::Clock => Some((None, NOBODY.to_owned())),
+            HostSource::Word(at) => word(at),
+            HostSource::Back(back) => word(stamped.words_before().checked_sub(back + 1)?),
+            HostSource::File => Some((None, found.file?.to_owned())),
+            HostSource::Above(at) => Some((None, words_of(found.above).nth(at)?.to_owned())),
+            HostSource::Clock => Some((None, NOBODY.to_owned())),
         };
         host.filter(|(_, name)| self.hosts.as_ref().is_none_or(|hosts| hosts.contains(name)))
     }
 
     /// Returns the most frequent host names, one per position of the list-style clocks. Returns `None` if
     /// there are too few, or other names occur on over a quarter of the lines.
-    fn regulars(&self, all: &[(&Sighted<'_>, Stamped<'_>)]) -> Option<BTreeSet<String>> {
+    fn regulars(&self, all: &[(&ClockLine<'_>, Stamped<'_>)]) -> Option<BTreeSet<String>> {
         let places = all.iter().map(|(_, stamped)| stamped.clock.places).max().filter(|_| self.is_list)?;
         let mut hosts: Vec<(usize, String)> = Vec::new();
         for (sighted, stamped) in all {
@@ -189,10 +189,10 @@ impl Way {
     }
 
     /// Returns the event text from the line above the clock, without the host.
-    pub(super) fn text_above(&self, found: &Found<'_>, host: &str) -> String {
+    pub(super) fn text_above(&self, found: &SourceLine<'_>, host: &str) -> String {
         let words: Vec<&str> = words_of(found.above).collect();
         let at = match self.name {
-            Name::Above(at) => Some(at),
+            HostSource::Above(at) => Some(at),
             _ => words.iter().position(|word| *word == host),
         };
         let own = at.map_or(0, |at| at + 1).min(words.len());
@@ -202,20 +202,20 @@ impl Way {
 
     /// Scores this layout on the sample. Returns the clock consistency and a penalty for implausible hosts
     /// and skipped lines, or `None` if the layout is impossible.
-    fn judge(&self, all: &[(&Sighted<'_>, Stamped<'_>)], is_part: bool) -> Option<(Fit, usize)> {
+    fn judge(&self, all: &[(&ClockLine<'_>, Stamped<'_>)], is_part: bool) -> Option<(Fit, usize)> {
         let mut log = self.log(all)?;
         fit::drop_repeated(&mut log);
         let without = all.len() - log.events.len();
         let names = (0..log.events.len()).map(|event| log.hosts.name(log.events[event].host));
-        let is_given = matches!(self.name, Name::Counted(_) | Name::File | Name::Clock);
+        let is_given = matches!(self.name, HostSource::Counted(_) | HostSource::File | HostSource::Clock);
         let is_unlikely = !is_given && names.filter(|host| !may_be_host(host)).count() * 2 > all.len();
-        if self.name == Name::Clock {
+        if self.name == HostSource::Clock {
             self.name_owners(&mut log)?;
         }
         let fit = Fit::of(&mut log, is_part);
         let doubt = match self.name {
             // Inferring hosts from the clocks is reliable only if no event is missing.
-            Name::Clock => all.len() / 8 + usize::from(fit.gaps > 0),
+            HostSource::Clock => all.len() / 8 + usize::from(fit.gaps > 0),
             _ if is_unlikely => 1 + all.len() / 4,
             _ => 0,
         };
@@ -224,7 +224,7 @@ impl Way {
 
     /// Builds a trial log from the sample. Returns `None` if there are more hosts than list-style clock
     /// positions.
-    fn log(&self, all: &[(&Sighted<'_>, Stamped<'_>)]) -> Option<Log> {
+    fn log(&self, all: &[(&ClockLine<'_>, Stamped<'_>)]) -> Option<Log> {
         let mut log = Log::default();
         let mut hosts = BTreeSet::new();
         let places = all.iter().map(|(_, stamped)| stamped.clock.places).max().unwrap_or_default();
@@ -245,7 +245,7 @@ impl Way {
     }
 
     /// Returns whether the sample, read with this layout, is plausibly a log rather than other numeric data.
-    fn is_log(&self, all: &[(&Sighted<'_>, Stamped<'_>)], fit: Fit) -> bool {
+    fn is_log(&self, all: &[(&ClockLine<'_>, Stamped<'_>)], fit: Fit) -> bool {
         let is_named = || {
             let exact = all.iter().filter(|(_, it)| it.named().is_some_and(|(_, _, is_whole)| is_whole));
             exact.count() * 2 > all.len()
@@ -257,7 +257,7 @@ impl Way {
         let names: BTreeSet<&String> = all.iter().flat_map(|(_, stamped)| &stamped.clock.names).collect();
         let hosts: BTreeSet<String> =
             all.iter().filter_map(|(sighted, it)| Some(self.host(&sighted.found, it)?.1)).collect();
-        if !self.is_list && (names.len() < hosts.len() || self.name == Name::Clock && names.len() < 2) {
+        if !self.is_list && (names.len() < hosts.len() || self.name == HostSource::Clock && names.len() < 2) {
             return false;
         }
         // If half of the events have errors and half have gaps, the numbers are not clocks.
@@ -265,7 +265,7 @@ impl Way {
             return false;
         }
         // A previous or received clock on the same line cannot exceed the event's clock.
-        let is_beside = |(sighted, stamped): &&(&Sighted<'_>, Stamped<'_>)| {
+        let is_beside = |(sighted, stamped): &&(&ClockLine<'_>, Stamped<'_>)| {
             let mut others = sighted.line.clocks.iter().filter(|it| it.places == stamped.clock.places);
             others.any(|other| {
                 self.is_list && other.counts.iter().zip(&stamped.clock.counts).any(|(it, own)| it > own)
@@ -276,7 +276,7 @@ impl Way {
         }
         // Names with numbers but no brackets usually count something else.
         let is_bare = all.iter().any(|(_, stamped)| stamped.clock.is_bare);
-        if !self.is_list && matches!(self.name, Name::Counted(_)) && !is_bare && is_named() {
+        if !self.is_list && matches!(self.name, HostSource::Counted(_)) && !is_bare && is_named() {
             return true;
         }
         let is_told = || all.iter().filter(|(sighted, _)| sighted.speaks_of_events()).count() * 2 > all.len();
@@ -289,12 +289,12 @@ impl Way {
         }
         // `a {order: 1}` is a style sheet: no host is named, and no clock has a second entry.
         let is_single = || all.iter().all(|(_, stamped)| stamped.clock.names.len() == 1);
-        if self.name == Name::Clock && !self.is_list && is_single() && !is_told() {
+        if self.name == HostSource::Clock && !self.is_list && is_single() && !is_told() {
             return false;
         }
         // A single word next to increasing numbers could be anything.
         let is_name = |host: &String| host.contains(|it: char| it.is_ascii_digit());
-        let is_word = hosts.len() == 1 && matches!(self.name, Name::Word(_) | Name::Back(_));
+        let is_word = hosts.len() == 1 && matches!(self.name, HostSource::Word(_) | HostSource::Back(_));
         if is_word && !is_told() && (fit.wrong > 0 || !hosts.iter().all(is_name)) {
             return false;
         }
@@ -304,13 +304,13 @@ impl Way {
             all.windows(2).all(|pair| count(&pair[0].1) < count(&pair[1].1))
         };
         let is_table = || (0..all[0].1.clock.places).filter(|&place| rises(place)).count() > 1;
-        let backed = if self.name == Name::Clock { fit.backed - fit.alone } else { fit.backed };
+        let backed = if self.name == HostSource::Clock { fit.backed - fit.alone } else { fit.backed };
         fit.wrong * 2 <= fit.events && (is_told() || backed * 2 > fit.events && !is_table())
     }
 
     /// Returns whether the lists are (Lamport time, process ID) pairs such as `(3, 1)`, in which each host's
     /// second element is constant.
-    fn counts_time(&self, all: &[(&Sighted<'_>, Stamped<'_>)]) -> bool {
+    fn counts_time(&self, all: &[(&ClockLine<'_>, Stamped<'_>)]) -> bool {
         let mut own: BTreeMap<String, Vec<(u32, u32)>> = BTreeMap::new();
         for (sighted, stamped) in all {
             let ([time, who], Some((_, host))) =
@@ -330,9 +330,9 @@ impl Way {
     }
 
     /// Returns whether the supposed host is a number with an unrelated label, such as `row 1` or `epoch 2`.
-    fn counts_rows(&self, all: &[(&Sighted<'_>, Stamped<'_>)]) -> bool {
-        let Name::Word(at) = self.name else { return false };
-        let is_row = |(_, stamped): &(&Sighted<'_>, Stamped<'_>)| {
+    fn counts_rows(&self, all: &[(&ClockLine<'_>, Stamped<'_>)]) -> bool {
+        let HostSource::Word(at) = self.name else { return false };
+        let is_row = |(_, stamped): &(&ClockLine<'_>, Stamped<'_>)| {
             let before = at.checked_sub(1).and_then(|before| stamped.words.get(before));
             stamped.words.get(at).is_some_and(|word| word.bytes().all(|it| it.is_ascii_digit()))
                 && before.is_some_and(|it| {
@@ -349,8 +349,8 @@ impl Way {
 
     /// Names each clock position after a word that occurs in all of its events and least often in others.
     /// Applies only when hosts are inferred from list-style clocks.
-    fn name_places(&mut self, all: &[(&Sighted<'_>, Stamped<'_>)]) -> Option<()> {
-        let log = self.log(all).filter(|_| self.is_list && self.name == Name::Clock)?;
+    fn name_places(&mut self, all: &[(&ClockLine<'_>, Stamped<'_>)]) -> Option<()> {
+        let log = self.log(all).filter(|_| self.is_list && self.name == HostSource::Clock)?;
         let owners = fit::owners(&log)?;
         let mut names = BTreeMap::new();
         for (place, host) in (0..).zip(log.hosts.all_numbered()) {
@@ -371,30 +371,30 @@ impl Way {
 }
 
 /// Returns the candidate sources of the host name, simplest first.
-fn names(all: &[(&Sighted<'_>, Stamped<'_>)], is_list: bool) -> Vec<Name> {
+fn names(all: &[(&ClockLine<'_>, Stamped<'_>)], is_list: bool) -> Vec<HostSource> {
     let mut names = Vec::new();
     if !is_list {
-        let exact = |(_, it): &(&Sighted<'_>, Stamped<'_>)| {
+        let exact = |(_, it): &(&ClockLine<'_>, Stamped<'_>)| {
             it.named().filter(|(.., is_whole)| *is_whole).map(|it| it.0)
         };
         let at = all.iter().find_map(exact);
         if all.iter().filter(|it| exact(it).is_some() && exact(it) == at).count() * 4 > all.len() * 3 {
-            return vec![Name::Counted(at.unwrap_or_default())];
+            return vec![HostSource::Counted(at.unwrap_or_default())];
         }
         let mut own: Vec<usize> = all.iter().filter_map(|(_, it)| Some(it.named()?.0)).collect();
         own.sort_unstable();
         let usual = own.chunk_by(|one, other| one == other).max_by_key(|same| same.len());
-        names.extend(usual.filter(|_| own.len() * 2 > all.len()).map(|same| Name::Counted(same[0])));
+        names.extend(usual.filter(|_| own.len() * 2 > all.len()).map(|same| HostSource::Counted(same[0])));
     }
     let [first, back, above] = WORDS_TRIED;
-    names.extend((0..first).map(Name::Word));
-    names.extend((0..back).map(Name::Back));
-    let file = all.iter().any(|(sighted, _)| sighted.found.file.is_some()).then_some(Name::File);
+    names.extend((0..first).map(HostSource::Word));
+    names.extend((0..back).map(HostSource::Back));
+    let file = all.iter().any(|(sighted, _)| sighted.found.file.is_some()).then_some(HostSource::File);
     // Map-style clocks already name their hosts, so prefer those names to file names.
-    names.extend(if is_list { file } else { Some(Name::Clock) });
+    names.extend(if is_list { file } else { Some(HostSource::Clock) });
     names.extend(if is_list { None } else { file });
-    names.extend((0..above).map(Name::Above));
-    names.extend(is_list.then_some(Name::Clock));
+    names.extend((0..above).map(HostSource::Above));
+    names.extend(is_list.then_some(HostSource::Clock));
     names
 }
 

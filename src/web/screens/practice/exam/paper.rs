@@ -8,7 +8,7 @@ use lightcone_app::practice::{paper, paper_without_boxes, room, with_remark};
 use lightcone_app::route::Route;
 use lightcone_diagram::{Theme, svg};
 
-use super::{Desk, name, result};
+use super::{ExamScreen, name, result};
 use crate::kit::el::{El, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
@@ -17,11 +17,11 @@ use crate::shell::address;
 /// Width at which printed figures are laid out, in pixels.
 const WIDTH: f64 = 880.0;
 
-pub(super) fn view(desk: Desk) -> El {
+pub(super) fn view(desk: ExamScreen) -> El {
     el("div").class("paper-main exam-paper").children([false, true].map(|is_key| sheet(desk, is_key)))
 }
 
-fn sheet(desk: Desk, is_key: bool) -> El {
+fn sheet(desk: ExamScreen, is_key: bool) -> El {
     let exam = desk.exam.get_value();
     let address = address::whole(&Route::Exam(exam.path()).to_fragment());
     let head = el("header")
@@ -89,7 +89,7 @@ fn answer_form(problem: &Problem) -> El {
 
 /// Builds the note that shows the learner's grade and mistake for a problem. It is empty until the exam is
 /// graded.
-fn own_mark(desk: Desk, place: usize, problem: Problem) -> El {
+fn own_mark(desk: ExamScreen, place: usize, problem: Problem) -> El {
     el("p").class("paper-note").text_by(move || {
         let marked = desk.sitting.with(|sitting| sitting.is_marked.then(|| sitting.mark(place, &problem)));
         let Some((mark, attempt)) = marked else { return String::new() };

@@ -7,7 +7,7 @@ use lightcone_app::practice::{Address, Attempt, Feedback, ways};
 use lightcone_app::titles;
 use lightcone_course::lesson::FIRST_STEP;
 
-use super::{Desk, print, setup, title};
+use super::{ExamScreen, print, setup, title};
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
@@ -26,7 +26,7 @@ pub fn says(mark: Mark, credit: Credit) -> String {
     .to_owned()
 }
 
-pub fn view(host: Host, desk: Desk) -> El {
+pub fn view(host: Host, desk: ExamScreen) -> El {
     let (exam, sitting) = (desk.exam.get_value(), desk.sitting.get_untracked());
     let [mut marks, mut repeat, mut boards, mut right] = [const { Vec::new() }; 4];
     let mut hundredths = 0;

@@ -12,7 +12,7 @@ use crate::session::code::sandbox;
 use crate::session::lab::opening;
 use crate::session::lesson::guided;
 use crate::session::page::grading::Grading;
-use crate::session::page::remark::Remark;
+use crate::session::page::remark::BrowserNotice;
 use crate::session::page::{Page, saving};
 use crate::shell::address::{borrowed, parse};
 
@@ -64,7 +64,7 @@ fn open_lesson(page: Page, route: &LessonRoute) {
         // Changes made since the link was opened may not be saved yet.
         saving::keep(page, false);
     }
-    if is_guided && page.remarks.with_untracked(|remarks| remarks.iter().any(Remark::is_of_link)) {
+    if is_guided && page.remarks.with_untracked(|remarks| remarks.iter().any(BrowserNotice::is_of_link)) {
         page.remarks.update(|remarks| remarks.retain(|remark| !remark.is_of_link()));
     }
     let play_from = || route.run.iter().for_each(|run| page.change(|model| model.play_from(run)));
@@ -132,7 +132,7 @@ fn take_over<const OFFERS_WAY_BACK: bool>(page: Page, fragment: &str) {
     begin(page, fragment);
     page.opened_from.set(fragment.to_owned());
     page.change(app::lab::continued::take_over);
-    page.remarks.update(|remarks| remarks.extend(before.map(Remark::Displaced)));
+    page.remarks.update(|remarks| remarks.extend(before.map(BrowserNotice::Displaced)));
 }
 
 fn replace_session(page: Page, fragment: &str) {
@@ -160,7 +160,7 @@ fn replace_session(page: Page, fragment: &str) {
         page.opened_from.set(fragment.to_owned());
         page.remarks.update(|remarks| {
             remarks.retain(|remark| !remark.is_of_link());
-            remarks.push(Remark::Left(fragment.to_owned()));
+            remarks.push(BrowserNotice::Left(fragment.to_owned()));
         });
         return;
     }
@@ -170,7 +170,7 @@ fn replace_session(page: Page, fragment: &str) {
         if let Some(before) = before {
             page.remarks.update(|remarks| {
                 remarks.retain(|remark| !remark.is_of_link());
-                remarks.push(Remark::Replaced(before));
+                remarks.push(BrowserNotice::Replaced(before));
             });
         }
     }

@@ -2,14 +2,14 @@
 //! illustrative run.
 
 use lightcone_app::titles;
-use lightcone_exercises::{Mistake, Test, Verdict};
+use lightcone_exercises::{SourceError, Test, Verdict};
 
-use super::{State, Writing, in_words, open, run};
+use super::{State, OpenExercise, in_words, open, run};
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
-impl Writing {
+impl OpenExercise {
     pub(super) fn answer(self) -> El {
         // Shown in layouts where the task itself scrolls out of view.
         let reminder =
@@ -102,7 +102,7 @@ impl Writing {
 /// Returns a one-line status of the check. `promised` describes the verified properties, and is included if
 /// the code passed.
 fn line(state: &State, promised: &str) -> String {
-    let located = |mistake: Option<&Mistake>, what: &str| match mistake {
+    let located = |mistake: Option<&SourceError>, what: &str| match mistake {
         Some(mistake) if mistake.line > 0 => say!("write.line", n = mistake.line, what),
         _ => what.to_owned(),
     };

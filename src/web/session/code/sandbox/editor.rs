@@ -8,7 +8,7 @@ use lightcone_app::subject::Subject;
 use lightcone_app::submission::SubmissionView;
 use lightcone_app::{Model, debugger, screen};
 use lightcone_course::scenes::sandbox;
-use lightcone_exercises::Mistake;
+use lightcone_exercises::SourceError;
 use wasm_bindgen_futures::spawn_local;
 
 use super::{own_run, reference, submission};
@@ -32,7 +32,7 @@ const PAUSE_TO_READ: Duration = Duration::from_millis(15);
 #[derive(Clone, PartialEq)]
 enum Obstacle {
     Loading,
-    Mistake(Mistake),
+    Mistake(SourceError),
     /// The interpreter did not respond. Holds the reason, as a sentence without a full stop.
     Unloaded(String),
 }
@@ -256,7 +256,7 @@ impl Editor {
             // A step that shows no code must not refer to a line.
             None if is_read_only && is_folded.get() && of_step.with(Option::is_none) => None,
             // A run failure has a line, but no column to underline.
-            None => failure.get().map(|failure| Mistake { column: 0, ..failure }),
+            None => failure.get().map(|failure| SourceError { column: 0, ..failure }),
         });
         let marked = move || {
             of_step
@@ -347,7 +347,7 @@ impl Editor {
 
     fn verdict(
         self,
-        wrong: Memo<Option<Mistake>>,
+        wrong: Memo<Option<SourceError>>,
         submitted: Memo<Option<SubmissionView>>,
         field: &El,
         is_folded: RwSignal<bool>,
@@ -364,7 +364,7 @@ impl Editor {
         });
         let says = move || {
             let line = |class: &str, text: &str| el("p").class(class).children(in_words(text));
-            let located = |class: &str, Mistake { line: n, what, help, .. }: Mistake| {
+            let located = |class: &str, SourceError { line: n, what, help, .. }: SourceError| {
                 let field = field.clone();
                 let show = move || {
                     is_folded.set(false);

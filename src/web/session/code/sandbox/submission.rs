@@ -1,7 +1,7 @@
 //! A workload's panels: its rule and types above the editor, and the verdict and *Submit* below it.
 
 use lightcone_app::Model;
-use lightcone_app::submission::{self, Figure, Standing, SubmissionView};
+use lightcone_app::submission::{self, ScoreMetric, SubmissionStatus, SubmissionView};
 
 use super::editor::Editor;
 use crate::kit::code_field;
@@ -27,12 +27,12 @@ pub(super) fn brief(page: Page, field: &El) -> El {
 /// Builds the verdict on a submission, with its score. Returns nothing while the submission is running.
 pub(super) fn verdict(SubmissionView { standing, says, figures, remark, .. }: SubmissionView) -> Vec<El> {
     let class = match standing {
-        Standing::Running => return Vec::new(),
-        Standing::Open => "judging",
-        Standing::Refused | Standing::Fails => "broken",
-        Standing::Survives | Standing::Passed => "kept is-news",
+        SubmissionStatus::Running => return Vec::new(),
+        SubmissionStatus::Open => "judging",
+        SubmissionStatus::Refused | SubmissionStatus::Fails => "broken",
+        SubmissionStatus::Survives | SubmissionStatus::Passed => "kept is-news",
     };
-    let figure = |Figure { value, unit, par }| {
+    let figure = |ScoreMetric { value, unit, par }| {
         let par = par.map(|(par, is_met)| el("i").class(if is_met { "is-met" } else { "" }).text(&par));
         el("li").child(el("b").text(&value)).text(" ").maybe(par).text(" ").child(el("span").text(unit))
     };
@@ -46,7 +46,7 @@ pub(super) fn verdict(SubmissionView { standing, says, figures, remark, .. }: Su
 /// removed or the program changes.
 pub(super) fn controls(page: Page, editor: Editor, view: Memo<Option<SubmissionView>>) -> El {
     let standing = Memo::new(move || view.with(|view| view.as_ref().map(|it| it.standing)));
-    let is_running = Memo::new(move || standing.get() == Some(Standing::Running));
+    let is_running = Memo::new(move || standing.get() == Some(SubmissionStatus::Running));
     // The finished and total number of runs, or `None` while a failing run is being shrunk.
     let (runs, is_broken) = (RwSignal::new(Some((0, 0))), RwSignal::new(false));
     let workers = StoredValue::new_local(None);
@@ -85,8 +85,8 @@ pub(super) fn controls(page: Page, editor: Editor, view: Memo<Option<SubmissionV
     // *Submit* and *Stop* share one button, so that it keeps the focus.
     let submit = button("", press)
         .attr("title", say!("submit.key"))
-        .class_by("primary", move || !matches!(standing.get(), Some(Standing::Running | Standing::Passed)))
-        .flag_by("aria-disabled", move || standing.get() == Some(Standing::Refused) || editor.has_obstacle())
+        .class_by("primary", move || !matches!(standing.get(), Some(SubmissionStatus::Running | SubmissionStatus::Passed)))
+        .flag_by("aria-disabled", move || standing.get() == Some(SubmissionStatus::Refused) || editor.has_obstacle())
         .text_by(move || {
             if is_running.get() { say!("orders.stop") } else { say!("submit.button") }.to_owned()
         });
@@ -113,7 +113,7 @@ pub(super) fn controls(page: Page, editor: Editor, view: Memo<Option<SubmissionV
         .class("orders-row submit")
         .has_by("hidden", move || standing.get().is_none())
         .child(submit)
-        .shows_if(move || standing.get() == Some(Standing::Passed), longer)
+        .shows_if(move || standing.get() == Some(SubmissionStatus::Passed), longer)
         .shows_if(move || is_running.get(), progress)
         .shows_if(move || is_broken.get(), broken)
         .child(first)

@@ -38,14 +38,14 @@ pub trait Run {
 }
 
 /// The state of one instance of the JavaScript class `Lightcone`.
-pub struct Driven {
+pub struct ScriptedRun {
     spec: RunSpec,
     view: View,
     run: Recording,
     link_differs: bool,
 }
 
-impl Driven {
+impl ScriptedRun {
     /// Opens a scene or a shared link. See [`super::Lightcone::new`].
     pub fn open(
         scene_or_link: &JsValue,
@@ -105,7 +105,7 @@ impl Driven {
     }
 }
 
-impl Run for Driven {
+impl Run for ScriptedRun {
     fn step(&mut self, turns: Option<f64>) -> Result<u32, JsError> {
         let turns = whole(turns.unwrap_or(1.0))?;
         Ok((0..turns).take_while(|_| self.run.step().is_ok()).count() as u32)

@@ -4,7 +4,7 @@
 use lightcone_app::lab::debris::{self, Card};
 use lightcone_course::scenes::debris::harness::Clock;
 
-use super::harness::{Testing, name};
+use super::harness::{HarnessDialog, name};
 use crate::kit::el::{El, button, el};
 use crate::kit::words::say;
 use crate::session::page::Page;
@@ -13,7 +13,7 @@ use crate::shell::next;
 const LETTERS: [&str; 2] = ["A", "B"];
 
 /// Builds the column that compares two events and their timestamps.
-pub fn card(page: Page, testing: Testing) -> El {
+pub fn card(page: Page, testing: HarnessDialog) -> El {
     let (card, chosen) =
         (page.part(|model| debris::card(model).unwrap_or_default()), page.part(debris::clock));
     let text = move |tag, of: fn(&Card) -> &String| el(tag).text_by(move || card.with(|it| of(it).clone()));

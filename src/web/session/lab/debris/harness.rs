@@ -23,7 +23,7 @@ const SLICE: (f64, u64) = (24.0, 10);
 
 /// The state of the *Test the clocks* dialog. Its counts are preserved while the user views a counterexample.
 #[derive(Clone, Copy, Default)]
-pub struct Testing {
+pub struct HarnessDialog {
     counts: RwSignal<Harness>,
     is_open: RwSignal<bool>,
     is_running: RwSignal<bool>,
@@ -37,7 +37,7 @@ pub(super) fn name(clock: Clock) -> &'static str {
     }
 }
 
-impl Testing {
+impl HarnessDialog {
     pub(super) fn open(self, page: Page) {
         let has_attacker = page.read(debris::has_attacker);
         if self.counts.get_untracked().has_attacker != has_attacker {

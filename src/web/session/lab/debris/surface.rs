@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use lightcone_app::lab::debris::{self, Input, Key};
 use lightcone_diagram::shape::Point;
-use lightcone_diagram::timetable::{Grip, Layout, Parts};
+use lightcone_diagram::timetable::{Grip, Layout, KeyedFigures};
 use lightcone_diagram::{Theme, svg};
 use web_sys::{Event, KeyboardEvent, PointerEvent};
 
@@ -24,15 +24,15 @@ const ANIMATION: f64 = 900.0;
 /// The state of the picture's animation from one run to another.
 struct Animation {
     sheet: El,
-    target: Parts,
+    target: KeyedFigures,
     /// The picture at the start of the animation and the start time in milliseconds, or `None` when not
     /// animating.
-    start: Option<(Parts, f64)>,
+    start: Option<(KeyedFigures, f64)>,
 }
 
 impl Animation {
     /// Returns the picture interpolated for the current time.
-    fn frame(&mut self) -> Parts {
+    fn frame(&mut self) -> KeyedFigures {
         let now = dom::now_millis();
         self.start.take_if(|(_, since)| now - *since >= ANIMATION);
         match &self.start {
@@ -78,7 +78,7 @@ pub(super) fn surface(page: Page) -> El {
         Some(debris::picture(model).filter(|_| width > 0.0)?.lay_out((width.floor(), height.floor())))
     });
     let animation =
-        StoredValue::new_local(Animation { sheet: sheet.clone(), target: Parts::default(), start: None });
+        StoredValue::new_local(Animation { sheet: sheet.clone(), target: KeyedFigures::default(), start: None });
     let mut shown = None;
     follow(move || {
         let Some(target) = layout.with(|layout| layout.as_ref().map(Layout::draw)) else { return };

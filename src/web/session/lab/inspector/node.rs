@@ -14,7 +14,7 @@ use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
-use crate::session::pictures::menus::{Ask, Menus};
+use crate::session::pictures::menus::{Prompt, Menus};
 
 /// Builds the inspector's view of the selected node.
 pub(super) fn of_node(page: Page, menus: Menus, node: NodeId, part: Memo<Inspector>) -> Vec<El> {
@@ -142,7 +142,7 @@ fn deeds(page: Page, menus: Menus, node: NodeId, name: &str, status: Memo<Option
                 .text_by(move || either(is(NodeStatus::Paused), say!("node.resume"), say!("node.pause")))
                 .has_by("disabled", move || is(NodeStatus::Down)),
         )
-        .child(button("", move || menus.ask(Ask::Clock(node))).text(say!("node.set-clock-dialog")))
+        .child(button("", move || menus.ask(Prompt::Clock(node))).text(say!("node.set-clock-dialog")))
         .child(
             button("", move || page.send(Msg::ViewAs(ViewAs::Node(node, Sight::Saw))))
                 .text(&say!("node.view-as", name)),

@@ -9,7 +9,7 @@ use lightcone_app::matrix::{Board, Task};
 use lightcone_course::explore::Matrix;
 use lightcone_engine::base::Duration;
 
-use super::pool::{self, PoolWorker, Said};
+use super::pool::{self, PoolWorker, WorkerEvent};
 use crate::kit::panic;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
@@ -41,7 +41,7 @@ pub struct Counting {
 #[derive(Default)]
 struct State {
     board: Option<Board>,
-    workers: Vec<AtWork>,
+    workers: Vec<ActiveWorker>,
     /// A counter from which worker ids are assigned.
     next: u32,
     /// The timestamp, in milliseconds, up to which the running time has been added to the board's total.
@@ -54,7 +54,7 @@ struct State {
     failures: u32,
 }
 
-struct AtWork {
+struct ActiveWorker {
     id: u32,
     worker: PoolWorker,
     /// The time at which the worker was started or given its latest task, in milliseconds.
@@ -156,13 +156,13 @@ impl Counting {
         });
         let Some(id) = id else { return };
         let Some(worker) = PoolWorker::start(move |said| self.hear(id, said)) else { return };
-        self.state.update_value(|state| state.workers.push(AtWork { id, worker, since: pool::now() }));
+        self.state.update_value(|state| state.workers.push(ActiveWorker { id, worker, since: pool::now() }));
     }
 
-    fn hear(self, id: u32, said: Said) {
+    fn hear(self, id: u32, said: WorkerEvent) {
         match said {
-            Said::Ready => self.feed(id),
-            Said::Counted(tally) => {
+            WorkerEvent::Ready => self.feed(id),
+            WorkerEvent::Counted(tally) => {
                 self.state.update_value(|state| {
                     let now = pool::now();
                     if let Some(worker) = state.workers.iter().find(|worker| worker.id == id) {
@@ -175,12 +175,12 @@ impl Counting {
                 });
                 self.feed(id);
             }
-            Said::Refused(why) => {
+            WorkerEvent::Refused(why) => {
                 self.remark.set(why);
                 self.stop();
             }
-            Said::Gone | Said::Found(_) => self.lose(id, say!("count.they-stop-before-they")),
-            Said::Absent => self.lose(id, say!("count.their-script-could-not")),
+            WorkerEvent::Gone | WorkerEvent::Found(_) => self.lose(id, say!("count.they-stop-before-they")),
+            WorkerEvent::Absent => self.lose(id, say!("count.their-script-could-not")),
         }
     }
 
@@ -242,7 +242,7 @@ impl Counting {
                 }
                 let silent: Vec<u32> = self.state.with_value(|state| {
                     let most = SILENCE.max(SILENCE_TASKS * state.slowest);
-                    let is_silent = |worker: &&AtWork| pool::now() - worker.since > most;
+                    let is_silent = |worker: &&ActiveWorker| pool::now() - worker.since > most;
                     state.workers.iter().filter(is_silent).map(|worker| worker.id).collect()
                 });
                 for id in silent {

@@ -8,8 +8,8 @@ use std::cell::OnceCell;
 
 use js_sys::Array;
 use lightcone_app::{Link, screen};
-use lightcone_course::challenge::Detail;
-use lightcone_course::explore::searcher::jobs::{Done, Job, Small, Tried};
+use lightcone_course::challenge::RunDetail;
+use lightcone_course::explore::searcher::jobs::{JobResult, Job, ShrunkRun, AttemptResult};
 use lightcone_course::explore::searcher::random_faults::{self, Attempts, TURNS};
 use lightcone_course::explore::searcher::schedule::Schedule;
 use lightcone_course::scenes::RunSpec;
@@ -37,13 +37,13 @@ pub(super) fn serve(asked: &Array) -> Option<Array> {
         Some(attempts.get()?.work(job))
     })?;
     Some(match done {
-        Done::Tried(first, tried) => {
+        JobResult::Tried(first, tried) => {
             let costs =
                 tried.iter().flat_map(|run| [run.turns, run.steps, run.fails.into(), run.detail as u64]);
             worker::said("tried", &[first].into_iter().chain(costs).map(value).collect::<Vec<_>>())
         }
-        Done::Shrunk(attempt, None) => worker::said("shrunk", &[value(attempt)]),
-        Done::Shrunk(attempt, Some(Small { run, claim, faults, turns, is_least })) => {
+        JobResult::Shrunk(attempt, None) => worker::said("shrunk", &[value(attempt)]),
+        JobResult::Shrunk(attempt, Some(ShrunkRun { run, claim, faults, turns, is_least })) => {
             let (link, faults) = (screen::run_link(*run).into(), value(faults as u64));
             worker::said(
                 "shrunk",
@@ -108,13 +108,13 @@ impl ParallelSearch {
             "tried" => {
                 let tried = |at: u32| {
                     let (turns, steps) = (number(message, at)?, number(message, at + 1)?);
-                    let detail = *Detail::ALL.get(number(message, at + 3)? as usize)?;
-                    Some(Tried { turns, steps, detail, fails: number(message, at + 2)? > 0 })
+                    let detail = *RunDetail::ALL.get(number(message, at + 3)? as usize)?;
+                    Some(AttemptResult { turns, steps, detail, fails: number(message, at + 2)? > 0 })
                 };
                 let tried = (2..message.length()).step_by(4).map(tried).collect::<Option<_>>()?;
-                self.schedule.record(Done::Tried(number(message, 1)?, tried));
+                self.schedule.record(JobResult::Tried(number(message, 1)?, tried));
             }
-            "shrunk" => self.schedule.record(Done::Shrunk(number(message, 1)?, Some(small(message)?))),
+            "shrunk" => self.schedule.record(JobResult::Shrunk(number(message, 1)?, Some(small(message)?))),
             _ => return None,
         }
         self.workers.get_mut(place)?.is_idle = true;
@@ -136,11 +136,11 @@ impl ParallelSearch {
     }
 }
 
-fn small(message: &Array) -> Option<Small> {
+fn small(message: &Array) -> Option<ShrunkRun> {
     let run = Box::new(run(message, 2)?);
     let claim = run.scene.claim(&message.get(3).as_string()?)?;
     let (faults, turns) = (number(message, 4)? as usize, number(message, 5)?);
-    Some(Small { run, claim, faults, turns, is_least: message.get(6).is_truthy() })
+    Some(ShrunkRun { run, claim, faults, turns, is_least: message.get(6).is_truthy() })
 }
 
 fn run(message: &Array, place: u32) -> Option<RunSpec> {

@@ -13,7 +13,7 @@ use wasm_bindgen::JsCast;
 use super::worker;
 use crate::kit::prelude::*;
 use crate::kit::split::SplitPoint;
-use crate::kit::worker_client::{Loss, WorkerClient};
+use crate::kit::worker_client::{WorkerFailure, WorkerClient};
 use crate::kit::{dom, loader, panic};
 
 /// The path of the worker's start-up script, relative to the page.
@@ -24,7 +24,7 @@ const MAX_WORKERS: usize = 16;
 
 /// A reply from a worker, or its failure.
 #[derive(Debug)]
-pub enum Said {
+pub enum WorkerEvent {
     /// The worker is ready for its first task.
     Ready,
     /// The worker has finished a batch of runs, and reports the counts of their outcomes.
@@ -44,11 +44,11 @@ pub struct PoolWorker(WorkerClient);
 
 impl PoolWorker {
     /// Starts a worker whose replies are passed to `hear`. Returns `None` if the browser cannot start one.
-    pub fn start(hear: impl Fn(Said) + 'static) -> Option<Self> {
+    pub fn start(hear: impl Fn(WorkerEvent) + 'static) -> Option<Self> {
         let hear = move |heard| match heard {
             Ok(message) => hear(read(&message)),
-            Err(Loss::Stopped) => hear(Said::Gone),
-            Err(Loss::Absent) => hear(Said::Absent),
+            Err(WorkerFailure::Stopped) => hear(WorkerEvent::Gone),
+            Err(WorkerFailure::Absent) => hear(WorkerEvent::Absent),
         };
         start_worker(Box::new(hear)).map(Self)
     }
@@ -73,7 +73,7 @@ impl PoolWorker {
 }
 
 /// Starts the page's own module as a worker, whose first message is `ready`.
-pub(super) fn start_worker(hear: Box<dyn Fn(Result<Array, Loss>)>) -> Option<WorkerClient> {
+pub(super) fn start_worker(hear: Box<dyn Fn(Result<Array, WorkerFailure>)>) -> Option<WorkerClient> {
     let client = WorkerClient::start(SCRIPT, worker::NAME)?;
     client.listen(move |heard| {
         if !panic::is_dead() {
@@ -84,26 +84,26 @@ pub(super) fn start_worker(hear: Box<dyn Fn(Result<Array, Loss>)>) -> Option<Wor
     Some(client)
 }
 
-fn read(said: &Array) -> Said {
+fn read(said: &Array) -> WorkerEvent {
     let number = |place: u32| said.get(place).as_f64().unwrap_or(0.0);
     let text = |place: u32| said.get(place).as_string().unwrap_or_default();
     match text(0).as_str() {
-        "ready" => Said::Ready,
-        "counted" => Said::Counted(Tally {
+        "ready" => WorkerEvent::Ready,
+        "counted" => WorkerEvent::Counted(Tally {
             held: number(1) as u64,
             broken: number(2) as u64,
             undecided: number(3) as u64,
             first_broken: Some(number(4)).filter(|seed| *seed >= 0.0).map(|seed| Seed(seed as u64)),
         }),
-        "found" => Said::Found(Some(Smallest {
+        "found" => WorkerEvent::Found(Some(Smallest {
             link: text(1),
             left: number(2) as usize,
             of: number(3) as usize,
             tries: number(4) as u32,
             is_least: said.get(5).is_truthy(),
         })),
-        "none" => Said::Found(None),
-        _ => Said::Refused(text(1)),
+        "none" => WorkerEvent::Found(None),
+        _ => WorkerEvent::Refused(text(1)),
     }
 }
 

@@ -1,6 +1,6 @@
 //! The Lab's list of the names that a lesson can use for the run on screen.
 
-use lightcone_app::route::{Route, Teaching};
+use lightcone_app::route::{Route, TeachRoute};
 use lightcone_app::subject::Subject;
 use lightcone_course::lesson::{Listing, Name};
 
@@ -36,7 +36,7 @@ pub fn names(page: Page) -> El {
 fn sections(page: Page) -> Vec<El> {
     let run = page.read(lightcone_app::Model::spec);
     let Listing { nodes, events, labels, cards, dials, assumptions, claims } = Listing::of(&run);
-    let guide = Route::Teach(Teaching::Guide("lessons".to_owned(), String::new())).to_fragment();
+    let guide = Route::Teach(TeachRoute::Guide("lessons".to_owned(), String::new())).to_fragment();
     let mut all = vec![
         el("p")
             .class("muted")

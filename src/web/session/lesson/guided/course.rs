@@ -6,7 +6,7 @@
 mod module;
 mod search;
 
-use lightcone_app::next::{Thing, path};
+use lightcone_app::next::{PathItem, path};
 use lightcone_app::route::Route;
 use lightcone_app::{Model, Way, tiles, titles};
 use lightcone_course::lesson::FIRST_STEP;
@@ -217,7 +217,7 @@ fn part(page: Page, nth: usize, part: &Part) -> Option<El> {
         el("a")
             .class("to-recap")
             .attr("href", &Route::Course(Some(recap)).to_fragment())
-            .text(&next::title(Thing::Recap(recap)))
+            .text(&next::title(PathItem::Recap(recap)))
     });
     (!rows.is_empty()).then(|| section.child(el("ul").children(rows)).maybe(recap))
 }

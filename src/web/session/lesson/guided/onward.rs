@@ -2,7 +2,7 @@
 //! step, and Next.
 
 use lightcone_app::beats::{self, BeatMsg};
-use lightcone_app::next::Thing;
+use lightcone_app::next::PathItem;
 use lightcone_app::screen::{self, Next, StepView};
 use lightcone_app::shell::Screen;
 use lightcone_app::{LessonMsg, Model, Msg, PageMsg, Panel, Phase};
@@ -46,7 +46,7 @@ pub fn onward(page: Page, step: &StepView) -> El {
         _ if page.read(|model| model.guide().is_right_run_due()) => None,
         _ if let Some(next) = &on_path => Some(say!("lesson.next-is", what = next.title)),
         Next::Lesson(_, term) => Some(say!("lesson.next-is", what = term)),
-        Next::Recap(recap) => Some(say!("lesson.next-is", what = shell::next::title(Thing::Recap(*recap)))),
+        Next::Recap(recap) => Some(say!("lesson.next-is", what = shell::next::title(PathItem::Recap(*recap)))),
         Next::All => Some(say!("lesson.next-is", what = say!("map.title"))),
     };
     let place = say!("lesson.place", n = step.step + 1, all = step.steps);
@@ -128,7 +128,7 @@ fn next(page: Page, step: &StepView, to: Next, on_path: Option<shell::next::Next
 fn follow_path(page: Page, next: &shell::next::Next) {
     match next.thing {
         // The view is not rebuilt, so the focus must be moved explicitly.
-        Thing::Lesson(id) => lead_on(page, &Next::Lesson(id, "")),
+        PathItem::Lesson(id) => lead_on(page, &Next::Lesson(id, "")),
         _ => next.go(page.host),
     }
 }

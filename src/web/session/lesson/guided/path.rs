@@ -2,7 +2,7 @@
 //! of the nodes' roles in a resumed step.
 
 use lightcone_app::Model;
-use lightcone_app::next::Thing;
+use lightcone_app::next::PathItem;
 use lightcone_app::route::Form;
 use lightcone_app::screen;
 use lightcone_app::shell::Screen;
@@ -40,13 +40,13 @@ pub fn is_on_path(page: Page) -> bool {
 /// Returns the item after the current lesson, if the lesson is on the learning path and the page is not
 /// embedded.
 pub fn after_lesson(page: Page) -> Option<Next> {
-    let lesson = Thing::Lesson(page.read(Model::lesson_id));
+    let lesson = PathItem::Lesson(page.read(Model::lesson_id));
     (!page.is_embedded && next::is_on_path(page.host, lesson)).then(|| next::after(page.host, Some(lesson)))
 }
 
 /// Builds the course map's banner with the next item of the learning path and the *Continue* button.
 pub fn heading(page: Page) -> Option<El> {
-    let next = Some(next::after(page.host, None)).filter(|next| next.thing != Thing::Map)?;
+    let next = Some(next::after(page.host, None)).filter(|next| next.thing != PathItem::Map)?;
     let says = el("p").child(el("b").text(&say!("lesson.next-is", what = next.title)));
     let says = says.children(if super::points::has_teacher(page) { Vec::new() } else { how_far(page) });
     Some(el("div").class("up-next").child(says).child(next.continue_button(page.host)))

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use lightcone_analysis::practice::{Answer, Kind, Property, Task};
 use lightcone_app::hand_in::identity::Identity;
 use lightcone_app::hand_in::problems::{self, Learner};
-use lightcone_app::problem_step::{self, Posed};
+use lightcone_app::problem_step::{self, ProblemInstance};
 use lightcone_app::{LessonMsg, Model, Msg, Phase};
 use lightcone_course::lesson::StepKind;
 use lightcone_course::lesson::practice::{Origin, ProblemSpec};
@@ -76,7 +76,7 @@ fn who(sent: RwSignal<()>) -> El {
 
 /// Shows for whom a personalised problem was generated, with a button that restores any other name under
 /// which the step was solved.
-fn whose(page: Page, posed: &Posed, sent: RwSignal<()>) -> Option<El> {
+fn whose(page: Page, posed: &ProblemInstance, sent: RwSignal<()>) -> Option<El> {
     let says = el("span").text(&say!("problem-step.dealt-to", name = posed.dealt_to.as_ref()?.says()));
     let earlier = page.read(|model| {
         problems::dealt_to(model.guide().progress.evidence(model.lesson_id(), model.guide().step_id()))
@@ -90,7 +90,7 @@ fn whose(page: Page, posed: &Posed, sent: RwSignal<()>) -> Option<El> {
     Some(el("p").class("problem-whose").child(says).text(" ").maybe(back))
 }
 
-fn board(page: Page, posed: Posed, sent: RwSignal<()>) -> Vec<El> {
+fn board(page: Page, posed: ProblemInstance, sent: RwSignal<()>) -> Vec<El> {
     // Restate the task, because the grading feedback replaces the caption and an author cannot know what a
     // generated problem asks.
     let is_drawn = page.read(|model| {

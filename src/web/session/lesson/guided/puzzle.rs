@@ -17,7 +17,7 @@ use crate::kit::el::{El, button, el, follow};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, interpreter, storage};
-use crate::screens::puzzle::{self, Hooks, Table, game};
+use crate::screens::puzzle::{self, Hooks, GameHandle, game};
 use crate::session::page::Page;
 
 /// Builds the current puzzle step. It is rebuilt for each puzzle, and on entering or leaving lecture mode.
@@ -76,7 +76,7 @@ fn is_heading_focused() -> bool {
     document().active_element().is_some_and(|at| at.id() == "step-heading")
 }
 
-fn head(page: Page, table: Option<Table>) -> El {
+fn head(page: Page, table: Option<GameHandle>) -> El {
     let (term, goal) = page.read(|model| {
         let round = puzzle_step::spec(model).and_then(|spec| spec.round).map(round_name);
         (
@@ -105,7 +105,7 @@ fn play(page: Page, spec: &Arc<PuzzleSpec>) -> El {
     }
     let is_new = game.write().is_empty();
     let is_warning = RwSignal::new(false);
-    let on_hint = move |table: Table| {
+    let on_hint = move |table: GameHandle| {
         let has_hand_in = !page.is_embedded && !page.is_lecture();
         if has_hand_in && table.read(Game::is_hint_counted) && page.read(|it| is_at_stake(evidence(it))) {
             is_warning.set(true);
@@ -113,7 +113,7 @@ fn play(page: Page, spec: &Arc<PuzzleSpec>) -> El {
             give_hint(page, table);
         }
     };
-    let table = Table::new(
+    let table = GameHandle::new(
         game,
         Hooks { on_hint: Some(Rc::new(on_hint)), is_in_lesson: true, place: own.clone(), ..Hooks::default() },
     );
@@ -150,7 +150,7 @@ fn locked(page: Page, place: usize) -> El {
 
 /// Keeps the game and the step in sync: a win completes the step, and a step completed in a lecture shows the
 /// solved game.
-fn follow_phase(page: Page, table: Table, own: String, is_cure: bool) {
+fn follow_phase(page: Page, table: GameHandle, own: String, is_cure: bool) {
     // `None` once another step is showing.
     let is_answered =
         page.part(move |model| (address(model) == own).then(|| model.guide().phase == Phase::Answered));
@@ -174,14 +174,14 @@ fn follow_phase(page: Page, table: Table, own: String, is_cure: bool) {
 }
 
 /// Shows a hint. Its use is recorded only in rounds that are worth a point.
-fn give_hint(page: Page, table: Table) {
+fn give_hint(page: Page, table: GameHandle) {
     if table.read(Game::is_hint_counted) {
         page.change(puzzle_step::note_hint);
     }
     table.send(GameMsg::Hint);
 }
 
-fn warning(page: Page, table: Table, is_shown: RwSignal<bool>, around: &Element) -> El {
+fn warning(page: Page, table: GameHandle, is_shown: RwSignal<bool>, around: &Element) -> El {
     let choice = |class: &str, name: &str, wants_hint: bool| {
         let around = around.clone();
         let choose = move || {

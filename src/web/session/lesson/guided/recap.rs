@@ -7,7 +7,7 @@ mod outcomes;
 
 use std::time::Duration;
 
-use lightcone_app::next::{Thing, path};
+use lightcone_app::next::{PathItem, path};
 use lightcone_app::recap::{self, Ending, Section};
 use lightcone_app::titles;
 use lightcone_course::lesson::FIRST_STEP;
@@ -28,7 +28,7 @@ use crate::shell::next;
 const POLL: Duration = Duration::from_millis(60);
 
 /// A recap card whose lesson has not been run yet.
-struct Waiting {
+struct PendingCard {
     id: &'static str,
     picture: El,
     answer: El,
@@ -36,7 +36,7 @@ struct Waiting {
 
 /// Builds the recap page of a course part.
 pub fn recap(page: Page, recap: Recap) -> El {
-    let title = el("h1").attr("tabindex", "-1").text(&next::title(Thing::Recap(recap)));
+    let title = el("h1").attr("tabindex", "-1").text(&next::title(PathItem::Recap(recap)));
     dom::start_at(title.raw());
     let text = el("div").text(say!("lesson.loading"));
     spawn_local(fill(page, recap, text.clone(), Owner::current().unwrap_or_default(), RwSignal::new(())));
@@ -57,7 +57,7 @@ pub fn recap(page: Page, recap: Recap) -> El {
 fn way_on(page: Page, recap: Recap) -> Option<El> {
     let (n, part) = (1..).zip(path::module()).find(|(_, part)| part.recap() == Some(recap))?;
     let is_over = next::is_done(page.host, *part.things.last()?);
-    let onward = next::after(page.host, is_over.then_some(Thing::Recap(recap)));
+    let onward = next::after(page.host, is_over.then_some(PathItem::Recap(recap)));
     let says = el("p").maybe(is_over.then(|| el("b").text(&say!("recap.sitting", n))));
     let says = says.children(super::path::how_far(page));
     Some(el("div").class("up-next").child(says).child(onward.button(page.host)))
@@ -80,7 +80,7 @@ async fn fill(page: Page, recap: Recap, text: El, owner: Owner, is_there: RwSign
     let _ = text.children(recap::read(&markdown).into_iter().map(section));
     while !waiting.is_empty() && !is_there.is_disposed() {
         if let Some(place) = nearest(&waiting) {
-            let Waiting { id, picture, answer } = waiting.remove(place);
+            let PendingCard { id, picture, answer } = waiting.remove(place);
             match library::load(id).await {
                 Ok(_) if is_there.is_disposed() => {}
                 Ok(lesson) => owner.with(|| draw(page, Ending::of(lesson), &picture, answer)),
@@ -92,10 +92,10 @@ async fn fill(page: Page, recap: Recap, text: El, owner: Owner, is_there: RwSign
 }
 
 /// Builds a lesson's recap card: its question, a placeholder for its picture, and its collapsed answer.
-fn card(topic: &'static Topic, question: &str, waiting: &mut Vec<Waiting>) -> El {
+fn card(topic: &'static Topic, question: &str, waiting: &mut Vec<PendingCard>) -> El {
     let link = el("a").attr("href", &format!("#{}/{FIRST_STEP}", topic.id)).text(question);
     let (picture, answer) = (el("div").class("recap-picture").text(say!("recap.drawing")), el("div"));
-    waiting.push(Waiting { id: topic.id, picture: picture.clone(), answer: answer.clone() });
+    waiting.push(PendingCard { id: topic.id, picture: picture.clone(), answer: answer.clone() });
     el("li")
         .class("recap-card")
         .child(el("small").text(titles::term(topic)))
@@ -105,7 +105,7 @@ fn card(topic: &'static Topic, question: &str, waiting: &mut Vec<Waiting>) -> El
 }
 
 /// Returns the index of the first card in the viewport, or else of the first within one window height of it.
-fn nearest(waiting: &[Waiting]) -> Option<usize> {
+fn nearest(waiting: &[PendingCard]) -> Option<usize> {
     let height = window().inner_height().ok()?.as_f64()?;
     [0.0, height].into_iter().find_map(|margin| {
         waiting.iter().position(|card| {

@@ -17,7 +17,7 @@ use web_sys::{FocusEvent, HtmlCanvasElement, KeyboardEvent, PointerEvent, WheelE
 use super::keys::{across, along, turned};
 use super::pointer::Pointers;
 use super::speech::{names_of, speak};
-use super::{Diagram, Kept};
+use super::{Diagram, PaintCache};
 use crate::kit::dom;
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::keys::{self, Command, Place};
@@ -39,14 +39,14 @@ pub(super) fn names(model: &Model) -> Vec<String> {
 
 /// The picture state of each compared run, keyed by the run's name.
 #[derive(Default)]
-pub(super) struct AllBeside(Vec<(Name, Beside)>);
+pub(super) struct ComparedPictures(Vec<(Name, ComparedPicture)>);
 
-impl AllBeside {
-    fn get(&self, name: &str) -> Option<&Beside> {
+impl ComparedPictures {
+    fn get(&self, name: &str) -> Option<&ComparedPicture> {
         self.0.iter().find(|(own, _)| **own == *name).map(|(_, beside)| beside)
     }
 
-    fn get_mut(&mut self, name: &str) -> Option<&mut Beside> {
+    fn get_mut(&mut self, name: &str) -> Option<&mut ComparedPicture> {
         self.0.iter_mut().find(|(own, _)| **own == *name).map(|(_, beside)| beside)
     }
 
@@ -57,7 +57,7 @@ impl AllBeside {
 
 /// The state of a compared run's picture that is cached between repaints.
 #[derive(Default)]
-pub(super) struct Beside {
+pub(super) struct ComparedPicture {
     canvas: Option<El>,
     size: (f64, f64),
     index: Index,
@@ -72,7 +72,7 @@ pub(super) struct Beside {
 impl Diagram {
     /// Lays out and paints the current run, using `view`, together with the compared runs. Returns whether
     /// the comparison was painted.
-    pub(super) fn paint_worlds(self, kept: &mut Kept, model: &Model, view: &View, changes: u32) -> bool {
+    pub(super) fn paint_worlds(self, kept: &mut PaintCache, model: &Model, view: &View, changes: u32) -> bool {
         let others = model.others();
         if !self.follow_worlds(model, view) {
             return false;
@@ -191,7 +191,7 @@ impl Diagram {
         let name: Name = name.into();
         self.beside.update_value(|all| {
             all.remove(&name);
-            all.0.push((Arc::clone(&name), Beside::default()));
+            all.0.push((Arc::clone(&name), ComparedPicture::default()));
         });
         let tile = Tile { diagram: self, name: StoredValue::new_local(Arc::clone(&name)) };
         let is_wanted = move || page.read(|model| !model.is_moving() || model.are_short());
@@ -275,7 +275,7 @@ pub(super) struct Tile {
 
 impl Tile {
     /// Calls `of` with this picture's cached state, if it still exists.
-    fn with<T>(self, of: impl FnOnce(&Beside) -> T) -> Option<T> {
+    fn with<T>(self, of: impl FnOnce(&ComparedPicture) -> T) -> Option<T> {
         let name = self.name.try_get_value()?;
         self.diagram.beside.try_with_value(|all| all.get(&name).map(of)).flatten()
     }
@@ -284,7 +284,7 @@ impl Tile {
         self.with(|beside| beside.half.as_ref().map(of)).flatten()
     }
 
-    fn change<T>(self, change: impl FnOnce(&mut Beside) -> T) -> Option<T> {
+    fn change<T>(self, change: impl FnOnce(&mut ComparedPicture) -> T) -> Option<T> {
         let name = self.name.try_get_value()?;
         self.diagram.beside.try_update_value(|all| all.get_mut(&name).map(change)).flatten()
     }
@@ -299,7 +299,7 @@ impl Tile {
     }
 
     /// Calls `of` with the model, this compared run's index and its picture's cached state.
-    fn read<T>(self, of: impl FnOnce(&Model, usize, &Beside) -> Option<T>) -> Option<T> {
+    fn read<T>(self, of: impl FnOnce(&Model, usize, &ComparedPicture) -> Option<T>) -> Option<T> {
         self.name.with_value(|name| {
             self.diagram.page.read(|model| {
                 let place = place_of(model, name)?;
@@ -452,7 +452,7 @@ impl Tile {
     }
 }
 
-impl Beside {
+impl ComparedPicture {
     /// Indexes the next batch of the run's events, starting over if the run has changed. Returns whether the
     /// index is up to date.
     fn follow(&mut self, other: &ComparedRun, view: &View) -> bool {

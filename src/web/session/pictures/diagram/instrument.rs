@@ -6,7 +6,7 @@ use std::rc::Rc;
 use lightcone_app::instrument::{self, InstrumentMsg};
 use lightcone_app::picture::PictureCache;
 use lightcone_app::{HandMsg, Model, Msg, badge_of, debugger};
-use lightcone_diagram::instruments::{Action, Direction, Effect, Handle, Instrument, Rect, Target, Twin};
+use lightcone_diagram::instruments::{Action, Direction, Effect, Handle, Instrument, Rect, Target, TextTable};
 use wasm_bindgen::JsCast;
 use web_sys::{FocusEvent, HtmlCanvasElement, KeyboardEvent, MouseEvent, PointerEvent};
 
@@ -271,7 +271,7 @@ fn place(element: &El, area: impl Fn() -> Rect + 'static) {
     });
 }
 
-fn twin(description: &str, Twin { head, rows }: &Twin) -> El {
+fn twin(description: &str, TextTable { head, rows }: &TextTable) -> El {
     let heading = |scope, text: &String| el("th").attr("scope", scope).text(text);
     let row = |cells: &Vec<String>| {
         let rest = cells.iter().skip(1).map(|text| el("td").text(text));

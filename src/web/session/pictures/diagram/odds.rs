@@ -24,7 +24,7 @@ use crate::session::page::Page;
 
 /// The odds that have been computed so far.
 #[derive(Clone, Debug, Default, PartialEq)]
-struct Known {
+struct ComputedOdds {
     /// The text of the claim.
     claim: &'static str,
     points: Vec<Point>,
@@ -46,13 +46,13 @@ pub(super) fn room(page: Page, model: &Model) -> f64 {
 
 /// Builds the odds strip, which is hidden unless odds have been requested.
 pub(crate) fn odds(diagram: Diagram) -> El {
-    let known = RwSignal::new(Known::default());
+    let known = RwSignal::new(ComputedOdds::default());
     let wanted = asked(diagram);
     // Identifies the current computation. A new request cancels it.
     let question = StoredValue::new(0_u32);
     follow(move || {
         question.update_value(|it| *it += 1);
-        known.set(Known::default());
+        known.set(ComputedOdds::default());
         let Some((claim, turns)) = wanted.get() else { return };
         let odds = diagram.page.read(|model| {
             let claim = model.scene().claim(claim)?;
@@ -97,14 +97,14 @@ fn asked(diagram: Diagram) -> Memo<Option<(&'static str, u64)>> {
 }
 
 /// Computes the odds one turn at a time, yielding to the browser in between, until done or cancelled.
-fn work(mut odds: Odds, claim: &'static str, known: RwSignal<Known>, question: StoredValue<u32>, own: u32) {
+fn work(mut odds: Odds, claim: &'static str, known: RwSignal<ComputedOdds>, question: StoredValue<u32>, own: u32) {
     let next = move || {
         if question.try_get_value() != Some(own) {
             return;
         }
         let is_done = !odds.advance();
         let (points, jump) = (odds.points().collect(), odds.jump().filter(|_| is_done));
-        known.set(Known { claim, points, jump, is_done });
+        known.set(ComputedOdds { claim, points, jump, is_done });
         if !is_done {
             work(odds, claim, known, question, own);
         }
@@ -124,7 +124,7 @@ fn scale() -> El {
 }
 
 /// Builds one bar per computed turn. A bar extends to the next computed turn, and its height shows the odds.
-fn bars(diagram: Diagram, known: &Known) -> Vec<El> {
+fn bars(diagram: Diagram, known: &ComputedOdds) -> Vec<El> {
     let now = diagram.page.read(Model::shown_now);
     let places = |picture: &Picture| -> Vec<(f64, f64, u32)> {
         let x = |at: TrueTime| picture.frame.x(at.0 as f64).clamp(picture.frame.left, picture.frame.right);
@@ -144,7 +144,7 @@ fn bars(diagram: Diagram, known: &Known) -> Vec<El> {
 }
 
 /// Builds the sentence that names the decisive event, with the odds before and after it.
-fn said(diagram: Diagram, known: &Known) -> Vec<El> {
+fn said(diagram: Diagram, known: &ComputedOdds) -> Vec<El> {
     if !known.is_done {
         return vec![el("p").class("muted").text(say!("odds.counting"))];
     }

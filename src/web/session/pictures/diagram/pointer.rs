@@ -277,7 +277,7 @@ impl Pointers {
 
 /// The pan and zoom that result from a pointer movement.
 #[derive(Clone, Copy, Debug)]
-struct Change {
+struct PanZoom {
     x: f64,
     y: f64,
     factor: f64,
@@ -287,7 +287,7 @@ struct Change {
 impl Fingers {
     /// Moves pointer `id` to `at` and returns the resulting pan and zoom. One pointer pans. Two pan by their
     /// midpoint and zoom by their distance.
-    fn move_to(&mut self, id: i32, at: Point) -> Option<Change> {
+    fn move_to(&mut self, id: i32, at: Point) -> Option<PanZoom> {
         let place = self.all.iter().position(|finger| finger.id == id)?;
         self.has_moved |= at.distance(self.start) > CLICK;
         if !self.has_moved {
@@ -300,7 +300,7 @@ impl Fingers {
             let apart = |from: Point| (from.x - other.at.x).abs().max(24.0);
             (x, y, factor) = (x / 2.0, y / 2.0, apart(before) / apart(at));
         }
-        Some(Change { x, y, factor, at })
+        Some(PanZoom { x, y, factor, at })
     }
 }
 

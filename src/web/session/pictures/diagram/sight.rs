@@ -9,7 +9,7 @@ use lightcone_diagram::{Frame, Index, View, Window, decimal_step};
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::Trace;
 
-use super::{Diagram, Kept, Stretch};
+use super::{Diagram, PaintCache, VisibleRange};
 use crate::kit::prelude::*;
 
 /// The distance that one key press pans, as a fraction of the visible range.
@@ -74,7 +74,7 @@ impl Diagram {
 
     /// Zooms to fit the whole run.
     pub(super) fn fit(self) {
-        self.stretch.set(Stretch::Whole);
+        self.stretch.set(VisibleRange::Whole);
         self.scroll.set(0.0);
         self.is_following.set(false);
     }
@@ -84,23 +84,23 @@ impl Diagram {
         let is_following = !self.is_following.get_untracked();
         self.is_following.set(is_following);
         match (is_following, self.stretch.get_untracked()) {
-            (true, Stretch::Whole) => self.stretch.set(Stretch::Latest),
-            (false, Stretch::Latest) => {
+            (true, VisibleRange::Whole) => self.stretch.set(VisibleRange::Latest),
+            (false, VisibleRange::Latest) => {
                 if let Some(frame) = self.picture(|picture| picture.frame) {
-                    self.stretch.set(Stretch::Chosen(frame.window));
+                    self.stretch.set(VisibleRange::Chosen(frame.window));
                 }
             }
-            (true, Stretch::Latest)
-            | (false, Stretch::Whole)
-            | (_, Stretch::Chosen(_) | Stretch::Held(_)) => {}
+            (true, VisibleRange::Latest)
+            | (false, VisibleRange::Whole)
+            | (_, VisibleRange::Chosen(_) | VisibleRange::Held(_)) => {}
         }
     }
 
     /// Freezes the automatic visible range during a drag, or releases it.
     pub(super) fn hold(self, is_held: bool) {
         match (is_held, self.stretch.get_untracked(), self.picture(|picture| picture.frame.window)) {
-            (true, Stretch::Latest, Some(window)) => self.stretch.set(Stretch::Held(window)),
-            (false, Stretch::Held(_), _) => self.stretch.set(Stretch::Latest),
+            (true, VisibleRange::Latest, Some(window)) => self.stretch.set(VisibleRange::Held(window)),
+            (false, VisibleRange::Held(_), _) => self.stretch.set(VisibleRange::Latest),
             _ => {}
         }
     }
@@ -163,17 +163,17 @@ impl Diagram {
         let half = window.length().clamp(MIN, most) / 2.0;
         // Always keep some part of the run visible.
         let middle = middle.clamp(whole.from - half * 0.8, whole.to + half * 0.8);
-        self.stretch.set(Stretch::Chosen(Window::new(middle - half, middle + half)));
+        self.stretch.set(VisibleRange::Chosen(Window::new(middle - half, middle + half)));
     }
 }
 
-impl Kept {
+impl PaintCache {
     /// Computes the window of the axis to display. `None` means the whole run.
     pub(super) fn window(
         &self,
         model: &Model,
         view: &View,
-        stretch: Stretch,
+        stretch: VisibleRange,
         is_following: bool,
     ) -> Option<Window> {
         let end = || match view.drawn_axis() {
@@ -181,10 +181,10 @@ impl Kept {
             Axis::Causal | Axis::Lamport | Axis::Wall => self.cache.index().extent(model.trace()).to,
         };
         match stretch {
-            Stretch::Whole => None,
-            Stretch::Chosen(window) if is_following => Some(window.following(end())),
-            Stretch::Chosen(window) | Stretch::Held(window) => Some(window),
-            Stretch::Latest => {
+            VisibleRange::Whole => None,
+            VisibleRange::Chosen(window) if is_following => Some(window.following(end())),
+            VisibleRange::Chosen(window) | VisibleRange::Held(window) => Some(window),
+            VisibleRange::Latest => {
                 let end = end();
                 let length = match &self.scale {
                     Some((_, scale)) if view.drawn_axis() == Axis::TrueTime => Some(

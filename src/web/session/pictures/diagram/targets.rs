@@ -37,7 +37,7 @@ enum Kind {
 }
 
 #[derive(Clone, PartialEq)]
-struct Placed {
+struct PlacedTarget {
     kind: Kind,
     middle: Point,
     size: (f64, f64),
@@ -45,23 +45,23 @@ struct Placed {
     badge: Option<Badge>,
 }
 
-fn cards(stage: &Stage) -> impl Iterator<Item = Placed> {
+fn cards(stage: &Stage) -> impl Iterator<Item = PlacedTarget> {
     stage.cards.iter().filter(|_| stage.cards.len() <= MAX_CARDS).map(|card| {
         let size = card.extent();
         let middle = Point::new(card.at.x + size.0 / 2.0, card.at.y + size.1 / 2.0);
         let (kind, name) = (Kind::Card(card.view.node), card.view.says());
-        Placed { kind, middle, size, name, badge: None }
+        PlacedTarget { kind, middle, size, name, badge: None }
     })
 }
 
 /// Lays out a button on each message's label or arrow, and a drag handle at each arrival that can be delayed.
-fn messages(stage: &Stage, model: &Model) -> Vec<Placed> {
+fn messages(stage: &Stage, model: &Model) -> Vec<PlacedTarget> {
     let (picture, trace) = (&stage.picture, model.trace());
     let is_crowded = picture.arrows.len() > MAX_MESSAGES && !tap_loses(model);
     if !model.is_network() || model.is_moving() || is_crowded {
         return Vec::new();
     }
-    let mut all: Vec<Placed> = Vec::new();
+    let mut all: Vec<PlacedTarget> = Vec::new();
     let mut arrows: Vec<_> =
         picture.arrows.iter().filter(|it| it.is_whole() && it.message.index() < trace.messages()).collect();
     // Sort by send order, which a loss does not change, because moving a button in the DOM loses its focus.
@@ -74,7 +74,7 @@ fn messages(stage: &Stage, model: &Model) -> Vec<Placed> {
         if arrow.received.is_some() && picture.frame.axis == Axis::TrueTime {
             // An arrival that is merged with other events has no dot of its own.
             let dot = picture.dots.iter().find(|dot| Some(dot.event) == arrow.received);
-            all.push(Placed {
+            all.push(PlacedTarget {
                 kind: Kind::Arrival(name),
                 middle: picture.frame.turned(dot.map_or(arrow.to, |dot| dot.at)),
                 size: (GRIP, GRIP),
@@ -96,7 +96,7 @@ fn messages(stage: &Stage, model: &Model) -> Vec<Placed> {
         };
         let area = stage.button_of(arrow);
         let (middle, size) = (area.middle(), (area.width, area.height));
-        all.push(Placed { kind: Kind::Message(name), middle, size, name: says, badge });
+        all.push(PlacedTarget { kind: Kind::Message(name), middle, size, name: says, badge });
     }
     all
 }
@@ -114,7 +114,7 @@ impl Diagram {
         });
         let chosen = RwSignal::new(None::<MessageRef>);
         let names = Memo::new(move || {
-            let name = |it: &Placed| if let Kind::Message(name) = it.kind { Some(name) } else { None };
+            let name = |it: &PlacedTarget| if let Kind::Message(name) = it.kind { Some(name) } else { None };
             all.with(|all| all.iter().filter_map(name).collect::<Vec<_>>())
         });
         let hint =
@@ -126,7 +126,7 @@ impl Diagram {
 
     fn target(
         self,
-        row: RwSignal<Placed>,
+        row: RwSignal<PlacedTarget>,
         names: Memo<Vec<MessageRef>>,
         chosen: RwSignal<Option<MessageRef>>,
     ) -> El {
@@ -196,7 +196,7 @@ impl Diagram {
         };
         let own = target.clone();
         follow(move || {
-            let Placed { middle, size: (width, height), .. } = row.get();
+            let PlacedTarget { middle, size: (width, height), .. } = row.get();
             for (name, value) in [
                 ("--x", middle.x - width / 2.0),
                 ("--y", middle.y - height / 2.0),

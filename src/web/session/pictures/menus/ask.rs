@@ -7,7 +7,7 @@ use lightcone_engine::base::{Duration, WallReading};
 use lightcone_engine::sim::Act;
 use web_sys::{Event, HtmlDialogElement, HtmlInputElement, HtmlSelectElement};
 
-use super::{Ask, Menus};
+use super::{Prompt, Menus};
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::icons::{CLOSE, icon_button};
 use crate::kit::memo::Memo;
@@ -23,8 +23,8 @@ const UNITS: [(&str, f64); 3] = [("ms", 1e6), ("s", 1e9), ("µs", 1e3)];
 /// Builds the dialog that asks how long to delay a message.
 pub(super) fn delay(menus: Menus) -> El {
     let name = move || match menus.asked.get() {
-        Some(Ask::Delay(name)) => Some(name),
-        Some(Ask::Clock(_)) | None => None,
+        Some(Prompt::Delay(name)) => Some(name),
+        Some(Prompt::Clock(_)) | None => None,
     };
     let title = move || {
         let name = name()?;
@@ -39,7 +39,7 @@ pub(super) fn delay(menus: Menus) -> El {
     };
     ask(
         menus,
-        Words { id: "delay", label: say!("ask.hold-it-for"), primary: say!("ask.delay-2"), least: 0.0 },
+        DialogSpec { id: "delay", label: say!("ask.hold-it-for"), primary: say!("ask.delay-2"), least: 0.0 },
         title,
         then,
     )
@@ -48,8 +48,8 @@ pub(super) fn delay(menus: Menus) -> El {
 /// Builds the dialog that asks for the offset of a node's wall clock.
 pub(super) fn clock(menus: Menus) -> El {
     let node = move || match menus.asked.get() {
-        Some(Ask::Clock(node)) => Some(node),
-        Some(Ask::Delay(_)) | None => None,
+        Some(Prompt::Clock(node)) => Some(node),
+        Some(Prompt::Delay(_)) | None => None,
     };
     let title = move || {
         let node = node()?;
@@ -63,7 +63,7 @@ pub(super) fn clock(menus: Menus) -> El {
     };
     ask(
         menus,
-        Words { id: "set-clock", label: say!("ask.off-by"), primary: say!("ask.set"), least: -MAX_SECONDS },
+        DialogSpec { id: "set-clock", label: say!("ask.off-by"), primary: say!("ask.set"), least: -MAX_SECONDS },
         title,
         then,
     )
@@ -71,7 +71,7 @@ pub(super) fn clock(menus: Menus) -> El {
 
 /// The element id, labels and minimum value of a duration dialog.
 #[derive(Clone, Copy)]
-struct Words {
+struct DialogSpec {
     id: &'static str,
     label: &'static str,
     primary: &'static str,
@@ -83,7 +83,7 @@ struct Words {
 /// nanoseconds.
 fn ask(
     menus: Menus,
-    words: Words,
+    words: DialogSpec,
     title: impl Fn() -> Option<String> + Copy + Send + Sync + 'static,
     then: impl Fn(f64) + 'static,
 ) -> El {

@@ -8,13 +8,13 @@ use lightcone_app::{Model, Msg, NetworkMsg, Selection, Sight, ViewAs, ViewMsg, m
 use lightcone_engine::base::{Duration, NodeId, Sort};
 use lightcone_engine::sim::{Act, MessageRef, MessageState, NodeStatus, SpanKind};
 
-use super::{Ask, Menus, Target};
+use super::{Prompt, Menus, Target};
 use crate::kit::menu::Item;
 use crate::kit::words::say;
 
 /// The accessible name and the heading of a context menu.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Words {
+pub(super) struct MenuHeading {
     /// The menu's name for screen readers.
     pub(super) name: String,
     /// The name of the menu's target.
@@ -24,7 +24,7 @@ pub(super) struct Words {
 }
 
 /// Returns the accessible name and heading of the menu for `target`.
-pub(super) fn words(menus: Menus, target: Target) -> Words {
+pub(super) fn words(menus: Menus, target: Target) -> MenuHeading {
     menus.page.read(|model| match target {
         Target::Packet(name) => {
             let flight = screen::in_flight(model).into_iter().find(|flight| flight.name == name);
@@ -33,13 +33,13 @@ pub(super) fn words(menus: Menus, target: Target) -> Words {
                 |flight| (flight.title, flight.what),
             );
             let what = screen::refusal(model, &Act::Drop(name)).unwrap_or(what);
-            Words { name: say!("menu.packet").to_owned(), title, what }
+            MenuHeading { name: say!("menu.packet").to_owned(), title, what }
         }
         Target::Message(name) => {
             let message = message_named(model.trace(), name);
             let title = message.map(|it| lightcone_diagram::words::carried(model.engine(), it));
             let what = format!("{} → {}", model.shown_name(name.from), model.shown_name(name.to));
-            Words { name: say!("menu.message").to_owned(), title: title.unwrap_or_default(), what }
+            MenuHeading { name: say!("menu.message").to_owned(), title: title.unwrap_or_default(), what }
         }
         Target::Node(node) => {
             let title = model.shown_name(node).to_owned();
@@ -52,20 +52,20 @@ pub(super) fn words(menus: Menus, target: Target) -> Words {
             };
             let refused = screen::refusal(model, &Act::SetSpeed(node, Duration::ZERO));
             let what = refused.unwrap_or_else(|| status.to_owned());
-            Words { name: say!("menu.node", title), title, what }
+            MenuHeading { name: say!("menu.node", title), title, what }
         }
         Target::Lane(node) => {
             let title = model.shown_name(node).to_owned();
-            Words { name: say!("menu.lane-of", title), title, what: say!("word.lane").to_owned() }
+            MenuHeading { name: say!("menu.lane-of", title), title, what: say!("word.lane").to_owned() }
         }
         Target::LinksOf(node) => {
             let title = say!("menu.links-of", node = model.shown_name(node));
-            Words { name: title.clone(), title, what: String::new() }
+            MenuHeading { name: title.clone(), title, what: String::new() }
         }
         Target::Link(a, b) => {
             let title = format!("{} – {}", model.shown_name(a), model.shown_name(b));
             let refused = screen::refusal(model, &Act::Cut { from: a, to: b, one_way: false });
-            Words {
+            MenuHeading {
                 name: say!("menu.link", title),
                 title,
                 what: refused.unwrap_or_else(|| say!("word.link").to_owned()),
@@ -179,7 +179,7 @@ fn of_packet(menus: Menus, name: MessageRef) -> Vec<Item> {
         Item::when(is_there, say!("menu.deliver-now"), move || page.send(Msg::DeliverNow(name))),
         act(menus, say!("menu.drop"), Act::Drop(name)),
         act(menus, say!("menu.duplicate"), Act::Duplicate(name)),
-        Item::when(is_there, say!("menu.delay-dialog"), move || menus.ask(Ask::Delay(name))),
+        Item::when(is_there, say!("menu.delay-dialog"), move || menus.ask(Prompt::Delay(name))),
     ];
     if let Some(message) = message {
         items.extend([Item::Line, select(menus, Selection::Message(message))]);
@@ -199,7 +199,7 @@ fn of_node(menus: Menus, node: NodeId) -> Vec<Item> {
         act(menus, say!("menu.pause"), Act::Pause(node)),
         act(menus, say!("menu.resume"), Act::Resume(node)),
         act(menus, say!("menu.cut-off"), Act::Partition { group: vec![node], one_way: false }),
-        Item::new(say!("menu.set-clock-dialog"), move || menus.ask(Ask::Clock(node))),
+        Item::new(say!("menu.set-clock-dialog"), move || menus.ask(Prompt::Clock(node))),
         Item::Line,
         Item::new(say!("menu.links-dialog"), move || menus.open(Target::LinksOf(node), x, y)),
         Item::new(say!("menu.partition-from-here-dialog"), move || menus.choose_group([node])),

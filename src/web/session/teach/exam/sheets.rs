@@ -5,7 +5,7 @@ use std::time::Duration;
 use lightcone_app::paper::variants::NAMES;
 use lightcone_app::paper::{Print, PrintedStep};
 use lightcone_app::practice::room::{self, EndingEdition, QUESTIONS, RoomExam};
-use lightcone_app::route::Teaching;
+use lightcone_app::route::TeachRoute;
 use lightcone_course::lesson::StagedLesson;
 use lightcone_course::lesson::sanitize::with_units_joined;
 use lightcone_course::lesson::syllabus::ENDING;
@@ -24,7 +24,7 @@ use crate::shell::library;
 
 pub fn view(number: u32, print: Print, title: El) -> El {
     let main = el("main").class("paper-main room-paper").child(title.text(name(print)));
-    let bar = el("div").class("paper-bar").child(link(Teaching::Exams).text(say!("room.kept")));
+    let bar = el("div").class("paper-bar").child(link(TeachRoute::Exams).text(say!("room.kept")));
     let Some(exam) = stored(number) else {
         return main.child(bar).child(el("p").attr("role", "alert").text(say!("room.absent")));
     };
@@ -32,7 +32,7 @@ pub fn view(number: u32, print: Print, title: El) -> El {
     let (status, only) = (RwSignal::new(say!("paper.wait").to_owned()), RwSignal::new(String::new()));
     let is_whole = move || status.with(String::is_empty);
     let tab = |other: Print| {
-        let tab = link(Teaching::Exam(number, other)).text(name(other));
+        let tab = link(TeachRoute::Exam(number, other)).text(name(other));
         if other == print { tab.attr("aria-current", "page") } else { tab }
     };
     let letters = || NAMES.into_iter().take(exam.seeds.len());

@@ -10,7 +10,7 @@ use lightcone_app::hand_in::courses::{GradedCourse, Scope, course_name};
 use lightcone_app::hand_in::found::is_named;
 use lightcone_app::hand_in::{Gradebook, Row, derived};
 use lightcone_course::lesson::{Moment, StagedLesson};
-use lightcone_course::puzzle::Referee;
+use lightcone_course::puzzle::FixVerifier;
 use lightcone_exercises::{Answer, Ask, Verdict};
 use wasm_bindgen::JsValue;
 use web_sys::File;
@@ -149,7 +149,7 @@ async fn grade_lesson(book: &mut Gradebook, lesson: &StagedLesson) {
     for (place, staging) in lesson.staging.iter().enumerate() {
         let Some(spec) = &staging.puzzle else { continue };
         for text in book.cures(lesson, place) {
-            let holds = search_cure(Referee::new(spec, &text)).await;
+            let holds = search_cure(FixVerifier::new(spec, &text)).await;
             passes.extend(holds.map(|holds| ((place, text), holds)));
         }
     }
@@ -174,7 +174,7 @@ async fn search_mends(lesson: &StagedLesson, mends: Vec<(usize, String)>) -> BTr
 
 /// Returns whether a puzzle fix holds, or `None` if the search is undecided or one of its programs cannot
 /// run.
-async fn search_cure(mut referee: Referee) -> Option<bool> {
+async fn search_cure(mut referee: FixVerifier) -> Option<bool> {
     let mut rested = dom::now_millis();
     loop {
         if let Some(text) = referee.program() {

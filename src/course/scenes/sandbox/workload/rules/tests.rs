@@ -5,7 +5,7 @@ use lightcone_engine::base::{Draw, EventId, NodeId, TrueTime};
 use lightcone_exercises::workload::{Packet, Variant};
 
 use super::super::timetable::stream;
-use super::super::{CLIENTS, Owed, Rule, WORKLOADS, Workload};
+use super::super::{CLIENTS, Liveness, Rule, WORKLOADS, Workload};
 use super::{CHECKING, Call, Undecided, check, witness};
 
 const HISTORIES: u64 = 1_500;
@@ -36,7 +36,7 @@ fn history(workload: &Workload, draw: &mut Draw) -> Vec<Call> {
     for event in (0..60).map(EventId) {
         let (client, place) = (index(draw, workload.clients), index(draw, calls.len()));
         let is_busy = calls.iter().any(|it| it.client.index() == client && it.answered.is_none());
-        let gives_up = workload.owed != Owed::All && draw.below(4) == 0;
+        let gives_up = workload.owed != Liveness::All && draw.below(4) == 0;
         if draw.below(4) == 0 && calls.len() < MAX_CALLS && (!is_busy || gives_up) {
             let (requests, number) = (workload.api.requests, calls.len() as u64 + 1);
             let variant = requests[index(draw, requests.len())];

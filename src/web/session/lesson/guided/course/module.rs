@@ -1,7 +1,7 @@
 //! The top of the built-in course's map: the core module's parts with their incidents, its learning outcomes,
 //! and *Going further*.
 
-use lightcone_app::next::Thing;
+use lightcone_app::next::PathItem;
 use lightcone_app::next::path::{self, PathPart};
 use lightcone_app::route::{Form, Route};
 use lightcone_app::{screen, tiles, titles};
@@ -40,7 +40,7 @@ fn part(page: Page, nth: usize, part: &PathPart) -> El {
     let number = part.incident.map(|_| el("i").text(&(nth + 1).to_string()));
     let to = match part.incident {
         Some((lesson, step)) => el("a").attr("href", &Route::step(lesson, step, Form::Guided).to_fragment()),
-        None => next::link(Thing::Lab),
+        None => next::link(PathItem::Lab),
     };
     let picture = tiles::picture(&["part-", part.id].concat(), TILE).map(|it| svg::write(&it, Theme::Page));
     let [name, says] = story(part);
@@ -65,13 +65,13 @@ fn part(page: Page, nth: usize, part: &PathPart) -> El {
 }
 
 fn things(page: Page, part: &PathPart) -> El {
-    let row = |thing: &Thing| {
+    let row = |thing: &PathItem| {
         let (link, title, state) = match *thing {
-            Thing::Lesson(id) if let Some(topic) = syllabus::find(id) => {
+            PathItem::Lesson(id) if let Some(topic) = syllabus::find(id) => {
                 let way = way(page, topic);
                 (link(id, "topic is-core", &way), titles::term(topic).to_owned(), state(topic, &way))
             }
-            Thing::Dare(dare) => played(page, *thing, say!("map.dare", n = dare as usize + 1)),
+            PathItem::Dare(dare) => played(page, *thing, say!("map.dare", n = dare as usize + 1)),
             _ => played(page, *thing, next::title(*thing)),
         };
         el("li").child(link.child(el("span").class("number")).child(el("b").text(&title)).child(state))
@@ -80,7 +80,7 @@ fn things(page: Page, part: &PathPart) -> El {
 }
 
 /// Returns the link, title and status label for an item of the learning path that is not a lesson.
-fn played(page: Page, thing: Thing, title: String) -> (El, String, El) {
+fn played(page: Page, thing: PathItem, title: String) -> (El, String, El) {
     let (link, state) = (next::link(thing).class("topic is-played"), el("small").class("state"));
     match next::is_done(page.host, thing) {
         true => (link.attr("data-passed", ""), title, state.text(&format!("✓ {}", say!("map.done")))),

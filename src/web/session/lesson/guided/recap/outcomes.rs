@@ -1,7 +1,7 @@
 //! The module's final screen. It lists each learning outcome with a check mark or a step to revisit, based on
 //! the learner's first answers to the closing questions.
 
-use lightcone_app::next::Thing;
+use lightcone_app::next::PathItem;
 use lightcone_app::next::path::{self, OUTCOMES, Outcome};
 use lightcone_app::route::{Form, Route};
 use lightcone_app::{Model, titles};
@@ -44,7 +44,7 @@ pub(super) fn view(page: Page, title: El, text: El) -> El {
         Some(Err(why)) => vec![el("p").text(&say!("lesson.failed", why))],
         Some(Ok(marks)) => list(marks),
     };
-    let onward = next::after(page.host, Some(Thing::Recap(Recap::ENDING)));
+    let onward = next::after(page.host, Some(PathItem::Recap(Recap::ENDING)));
     let further = path::parts().pop().filter(|part| part.things.contains(&onward.thing));
     let button =
         further.map_or_else(|| onward.button(page.host), |it| onward.named_button(page.host, it.title()));
